@@ -4,9 +4,9 @@ package struct BootLosses: Codable, Sendable, Equatable {
     ///
     /// Such a service may be missing after a recovery, but only if its machine has booted during the case.
     package private(set) var neverStarted: Set<String> = []
-    /// The labels of the services that are set up to start at boot, but did not run when the booted lab was surveyed.
+    /// The labels of the services that should start at boot, but were not running yet.
     ///
-    /// They may only be slow. So a boot does not excuse them if they are missing after a recovery.
+    /// They may only be slow, so they must still run after a recovery.
     package private(set) var late: [String] = []
 
     init() {}
@@ -16,8 +16,7 @@ package struct BootLosses: Codable, Sendable, Equatable {
         let missing = Self.missingServices(from: running, to: booted)
         let enabledUnits = running.items(.unit).filter { $0.states.contains(.startsAtBoot) }
         let enabledLabels = Set(enabledUnits.map(\.label))
-        // The order matters. Whether a port or a server should start depends on the units and containers that this loop
-        // has already put into `neverStarted`.
+        // Units and containers come first, because `shouldStart` looks for them in `neverStarted`.
         for kind in [LabSurvey.Kind.unit, .timer, .container, .workload, .port, .server] {
             for service in missing where service.kind == kind {
                 if shouldStart(service, enabledUnits: enabledLabels) {
@@ -57,13 +56,13 @@ package struct BootLosses: Codable, Sendable, Equatable {
         case .container:
             return ["always", "unless-stopped"].contains(service.facts["restart policy"])
         case .port:
-            // A port should open if its unit is enabled. But if a container on its machine never starts, the port may
-            // belong to that container, and so is not expected.
+            // A port should open if its unit is enabled.
             let unit = "\(place): unit \(service.about["unit"] ?? "")"
+            // Any container on the machine may own the port, so all of them must start too.
             let hasStoppedContainer = neverStarted.contains { $0.hasPrefix("\(place): container") }
             return enabledUnits.contains(unit) && !hasStoppedContainer
         default:
-            // A server or a workload may depend on any service beside it. So it is expected only if all of those start.
+            // A server or a workload may need any other service on its machine, so all of them must start.
             let hasStoppedService = neverStarted.contains { $0.hasPrefix("\(place): ") }
             return !hasStoppedService
         }
@@ -74,7 +73,7 @@ package struct BootLosses: Codable, Sendable, Equatable {
         late = Set(late + other.late).sorted()
     }
 
-    /// Whether an item is one of the services that are missing after the boot, or is the data of such a service.
+    /// Whether an item is a late or never started service, or the data of one.
     func includes(_ item: LabSurvey.Item) -> Bool {
         let belongsToServiceThatNeverStarts = excuses(item)
         let belongsToLateService = late.contains { label in label == item.label || label == item.server }

@@ -1,7 +1,6 @@
-/// The events of a case between the survey before the fault and the survey after the recovery.
+/// What a drill records while a case runs, such as the machines that the fault has destroyed.
 ///
-/// Three small surveys are taken in that time. Each has an item for each machine that has answered, and the traces of
-/// the files. A trace is a file's metadata, such as its size and its modification time.
+/// Its three surveys list only the machines that answered and the metadata of files, such as their sizes.
 package struct CaseHistory: Codable, Sendable {
     /// The metadata of the files just after the case has taken its backup.
     package var afterBackup = LabSurvey()

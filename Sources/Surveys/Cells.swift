@@ -1,10 +1,10 @@
 /// The checksums of a table's cells in some of its columns.
 struct Cells {
-    /// The checksum of a cell that is NULL or an empty text.
+    /// The checksum of a NULL cell.
     ///
-    /// `rows.py` gives both this same checksum when it surveys a lab for `drillctl apply`.
+    /// In a survey for `drillctl apply`, `rows.py` gives an empty text this checksum too.
     static let null: UInt32 = 0xD202_EF8D
-    /// The value of `cells[row]` if `cells` has only one column, and that row's cell is NULL or an empty text.
+    /// The checksum of a whole row that consists of one ``null`` cell.
     static let empty = null &* prime
     private static let prime: UInt32 = 0x0100_0193
 
@@ -61,10 +61,9 @@ struct Cells {
         return true
     }
 
-    /// Finds for each of `rows` one of `laterRows` that has the same values in ``columns``.
+    /// Pairs each of `rows` with an equal row among `laterRows`.
     ///
-    /// The result maps a row's number in this survey to its number in the later survey. Each later row is used at most
-    /// once. A row without a match is left out.
+    /// Only ``columns`` are compared, and no row is paired twice. The result `[3: 5]` means that row 3 is now row 5.
     func pair(_ rows: [Int], with laterRows: [Int], of later: Cells) -> [Int: Int] {
         var unusedRowsByChecksum = Dictionary(grouping: laterRows) { later[$0] }
         var pairs: [Int: Int] = [:]
@@ -76,19 +75,20 @@ struct Cells {
 }
 
 extension LabSurvey.Item {
-    /// Returns the columns of this table that are compared.
+    /// Returns this table's columns, without the ignored and the absent ones.
     ///
-    /// A column is left out if `mask` ignores it, or if a migration has dropped it or moved it to another table.
-    func columns(comparedDespite mask: Churn.Changes) -> [String] {
+    /// A column is absent if a migration has dropped it or moved it to another table.
+    func columns(comparedDespite ignored: Churn.Changes) -> [String] {
         (columns ?? []).filter { column in
-            !mask.aspects.contains(.column(column)) && !absentColumns.contains(column)
+            !ignored.aspects.contains(.column(column)) && !absentColumns.contains(column)
         }
     }
 
-    /// Returns the names of the columns of this table that are gone in a later survey, or have lost a value there.
+    /// Returns the columns of this table that have lost a value in `later`.
     ///
-    /// The result is empty if either survey has no checksums of the single cells, as for a large table.
+    /// A dropped column counts too.
     func columns(changedIn later: Self) -> [String] {
+        // A large table has no checksums of single cells, so its columns cannot be compared.
         guard later.cells != nil else { return [] }
         return (columns ?? []).filter { column in
             guard let old = Cells([column], of: self), let new = Cells([column], of: later) else {

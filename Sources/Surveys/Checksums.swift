@@ -30,23 +30,23 @@ struct Checksums: Sendable, Hashable {
 
     func count(missingFrom others: Checksums) -> Int { split(by: others).missing.values.count }
 
-    /// Counts the additional copies of these checksums in a later list, as after a dump was loaded twice.
+    /// Counts the extra copies of these checksums in `others`, for example after a dump was loaded twice.
     ///
-    /// For example, `[7, 8]` has one additional copy in `[7, 7, 8, 9]`. A new row can also have the checksum of an old row
-    /// by chance. The result is 0 if chance can explain the copies.
+    /// `[7, 8]` has one extra copy in `[7, 7, 8, 9]`.
     func count(repeatedIn others: Checksums) -> Int {
         guard self != others else { return 0 }
         let oldChecksums = Set(values)
         let keptCount = shared(with: others).values.count
         let addedCount = others.values.count - keptCount
         let repeats = others.values.count(where: oldChecksums.contains) - keptCount
+        // A new row can have the checksum of an old row by chance. That is not a copy.
         let isChance = Self.canBeChance(repeats, amongAdded: addedCount, oldCount: oldChecksums.count)
         return isChance ? 0 : repeats
     }
 
-    /// Whether chance can explain that `repeats` of the added rows have one of `oldCount` old checksums.
+    /// Whether `repeats` new rows could have the checksums of old rows by pure chance.
     ///
-    /// Chance is ruled out if its probability is below 1 in 10,000.
+    /// A probability below 1 in 10,000 is too low to be chance.
     private static func canBeChance(_ repeats: Int, amongAdded addedCount: Int, oldCount: Int) -> Bool {
         let possibleChecksums = 0x1p32
         let expected = Double(oldCount) * Double(addedCount) / possibleChecksums

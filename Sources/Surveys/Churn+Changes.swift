@@ -16,15 +16,17 @@ extension Churn {
         ///
         /// It is nil if no row has changed, or if the changes are recorded for single cells in ``updatedKeys``.
         var lastingRows: Checksums?
-        /// The checksums of the rows that changed or disappeared, with one list for each survey of a quiet run.
+        /// The checksums of the rows that quiet runs have changed or deleted.
+        ///
+        /// Each survey adds its own list.
         var replacedRows: Set<Checksums>?
-        /// The keys of the rows that were not deleted; nil if no row was deleted.
+        /// The rows that no quiet run has deleted; nil if all rows have stayed.
         ///
-        /// The dictionary is indexed by the names of the columns that form the key.
+        /// For example, `["id"]` maps to the checksums of their ids.
         var lastingKeys: [[String]: Checksums]?
-        /// The cells that quiet runs have updated; nil if none was found.
+        /// For each column, the rows that quiet runs have updated; nil if no update was found.
         ///
-        /// For each column, it has the checksums of the updated rows' keys, in one list for each survey of a quiet run.
+        /// A row is stored as the checksum of its key. Each survey adds its own list.
         var updatedKeys: [Column: Set<Checksums>]?
     }
 }
@@ -38,15 +40,15 @@ extension Churn.Changes {
         if aspects.contains(.rows) { narrowToChangedRows(from: old, to: new) }
     }
 
-    /// Records that a file with changing content may also change its size, and which of its lines change.
+    /// Records the changed lines of a file, and marks the file's size as changing.
     private mutating func learnChangedContent(from old: LabSurvey.Item, to new: LabSurvey.Item) {
         aspects.insert(.fact("size"))
         if let oldLines = old.lines, let newLines = new.lines { learnRows(from: oldLines, to: newLines) }
     }
 
-    /// Makes later comparisons ignore only the cells or rows that have changed, and not all rows of the item.
+    /// Records exactly which cells have changed, so that the rest of the table is still compared.
     ///
-    /// Single cells are preferred. Whole rows are ignored if no updated cell can be identified.
+    /// If it finds no updated cell, it records whole rows instead.
     private mutating func narrowToChangedRows(from old: LabSurvey.Item, to new: LabSurvey.Item) {
         guard let oldRows = old.rows, let newRows = new.rows else { return }
         aspects.remove(.rows)
@@ -58,7 +60,7 @@ extension Churn.Changes {
         if !hasFoundUpdatedCells { learnRows(from: oldRows, to: newRows) }
     }
 
-    /// Records which rows or lines have stayed in a quiet run and which have not, unless all of them have stayed.
+    /// Sorts the old rows into ``lastingRows`` and ``replacedRows``, if any row has changed.
     private mutating func learnRows(from oldRows: Checksums, to newRows: Checksums) {
         let (shared, missing) = oldRows.split(by: newRows)
         guard !missing.values.isEmpty else { return }
@@ -74,7 +76,7 @@ extension Churn.Changes {
         lastingKeys = [key.columns: key.checksums(of: keptRows)]
     }
 
-    /// Records for each column the keys of the rows in which a quiet run has updated that column.
+    /// Records the cells that a quiet run has updated, each by its column and the key of its row.
     private mutating func learnUpdatedCells(of table: TableChanges) {
         guard !table.updated.isEmpty else { return }
         let key = table.key

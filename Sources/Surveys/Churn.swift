@@ -3,16 +3,16 @@
 /// These changes are left out of a comparison, but as narrowly as possible. For example, one cell is left out and not
 /// its whole column. If some rows or files come and go, the rows and files that stay are still compared.
 package struct Churn: Codable, Sendable, Equatable {
-    /// Says which files of one item stay in place while a healthy lab writes to that item.
+    /// The files of a folder that survive while a healthy lab writes to that folder.
     ///
-    /// The item is a folder or a single file. The empty name in a set means the item itself.
+    /// A single file can have a `Motion` too. The name `""` means the folder or the single file itself.
     struct Motion: Codable, Sendable, Equatable {
         /// The files that were neither deleted nor created again.
         var staying: Set<String>
-        /// The files in ``staying`` that were not written either.
+        /// The files in ``staying`` that nothing has written to.
         var untouched: Set<String>
 
-        /// Keeps only the files that have stayed, or were untouched, in both of two quiet runs.
+        /// Combines two quiet runs by keeping only the files that both list.
         fileprivate func intersection(_ other: Motion) -> Motion {
             Motion(
                 staying: staying.intersection(other.staying),
@@ -22,13 +22,13 @@ package struct Churn: Codable, Sendable, Equatable {
 
     /// The parts of each item that change by themselves, by the item's id.
     private(set) var changes: [String: Changes] = [:]
-    /// The names of the items that stayed, for each group in which other items disappeared by themselves.
+    /// The names of the items that survived the quiet runs, by family.
     ///
-    /// A group is a ``LabSurvey/Item/family``, such as the files of one folder.
+    /// A family is, for example, the files of one folder. It has an entry only if it has lost an item.
     private var lastingNames: [String: Set<String>] = [:]
-    /// For each file or folder that a healthy lab writes, the files in it that stay in place, by the item's id.
+    /// What the quiet runs did to each file or folder, by its id.
     ///
-    /// An item that no quiet run has written has no entry.
+    /// An item has an entry only if a quiet run has written to it.
     private(set) var motions: [String: Motion] = [:]
     /// The ids of the items that have appeared by themselves.
     private(set) var added: Set<String> = []
@@ -57,12 +57,12 @@ package struct Churn: Codable, Sendable, Equatable {
         }
     }
 
-    /// Learns from three surveys of a healthy lab: the first, one after the clients wrote, and one after a boot.
+    /// Learns from a quiet run that ends with a reboot.
     ///
-    /// A service that is missing after the boot is slow, or nothing starts it. It is recorded in ``boot``, and must not
-    /// count as an item that disappears by itself. So its items are taken from the survey before the boot.
+    /// `first` is taken at the start, `running` after the clients have written, and `booted` after the reboot.
     package init(from first: LabSurvey, running: LabSurvey, booted: LabSurvey) {
         let losses = BootLosses(from: running, to: booted)
+        // Put the missing services back. Otherwise later comparisons would ignore their loss.
         let missingServices = LabSurvey(items: running.items.filter(losses.includes))
         let bootedWithAllServices = LabSurvey(joining: [missingServices, booted])
         self.init(from: first, to: bootedWithAllServices)
@@ -98,9 +98,9 @@ package struct Churn: Codable, Sendable, Equatable {
         }
     }
 
-    /// Records which items have stayed, in each group in which a quiet run has lost an item.
+    /// Records the surviving items of each family that has lost an item.
     ///
-    /// A group, or family, consists of neighbouring items of one kind, such as the files of one folder.
+    /// A family is, for example, the files of one folder.
     private mutating func learnLastingNames(of items: [LabSurvey.Item], isGone: (LabSurvey.Item) -> Bool) {
         for (family, members) in Dictionary(grouping: items, by: \.family) {
             guard members.contains(where: isGone) else { continue }
@@ -109,7 +109,7 @@ package struct Churn: Codable, Sendable, Equatable {
         }
     }
 
-    /// If a quiet run has written to a file or a folder, records which of its files have stayed, and which are untouched.
+    /// Records what a quiet run did to a file or a folder, if it has written there at all.
     private mutating func learnMotion(of id: String, from oldTrace: Trace, to newTrace: Trace) {
         let replaced = oldTrace.replaced(by: newTrace)
         let touched = oldTrace.touched(by: newTrace)
@@ -132,22 +132,23 @@ package struct Churn: Codable, Sendable, Equatable {
         boot.add(other.boot)
     }
 
-    /// Stops ignoring changes in data that was restored from a backup, so that this data is compared in full.
+    /// Forgets the changes learned for restored data, so that this data is compared in full.
     ///
-    /// The quiet runs used the lab's own data. So they do not show which of the restored data changes by itself.
+    /// Those changes were learned from the lab's own data, and may not apply to data from a backup.
     package mutating func forget(_ restored: RestoredData) {
         for id in restored.ids { changes[id] = nil }
-        // In a folder whose files come and go, only the listed names must stay. The restored names are added to them.
+        // A restored file must not disappear, even if other files in its folder come and go.
         for (family, names) in restored.names { lastingNames[family]?.formUnion(names) }
     }
 
     func hasGrown(_ item: LabSurvey.Item) -> Bool { grown?.contains(item.id) == true }
 
-    /// Whether an item comes and goes by itself, or is in a folder that does.
+    /// Whether an item comes and goes by itself, like a file in a mail queue.
     ///
-    /// If quiet runs lose some items of a group, such as the files of a queue, only the items that stayed count as lasting.
+    /// Everything inside a folder that comes and goes counts too.
     func isPassing(_ item: LabSurvey.Item) -> Bool {
         guard !lastingNames.isEmpty else { return false }
+        // If quiet runs have lost files of a folder, only the files that stayed there are permanent.
         if let namesThatStayed = lastingNames[item.family], !namesThatStayed.contains(item.name) {
             return true
         }
@@ -155,7 +156,7 @@ package struct Churn: Codable, Sendable, Equatable {
         return isPassing(folder)
     }
 
-    /// Returns an item for the folder that directly contains a file or a folder; nil if the item has no such path.
+    /// Returns the parent folder of a file or a folder, such as `/srv` for `/srv/a.txt`; nil if it has none.
     private static func folder(around item: LabSurvey.Item) -> LabSurvey.Item? {
         guard item.kind.isInFolder, let slash = item.name.lastIndex(of: "/") else { return nil }
         var folder = item

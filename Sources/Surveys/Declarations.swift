@@ -25,8 +25,8 @@ package struct Declarations: Sendable {
     func covering(_ aspect: Aspect, of item: LabSurvey.Item) -> [String] {
         patterns.filter { pattern in
             let label = item.label(of: aspect)
-            // The word `only` marks one aspect, as in `app: only mode of folder /srv`. A pattern such as `app: *` must not
-            // match that word with its `*`. So the pattern and the label must both have it or both lack it.
+            // The pattern `app: *` must not match the label `app: only mode of folder /srv`.
+            // So the word `only` must be in both the pattern and the label, or in neither.
             let hasSameForm = pattern.contains(": only ") == label.contains(": only ")
             return hasSameForm && Self.matches(pattern, label)
         }

@@ -16,15 +16,13 @@ extension Impact {
 
     /// The lost logs, caches and backups, sorted by their ids.
     ///
-    /// Only a backup that the section has destroyed fails a case. An old backup that the backup job has replaced by a
-    /// newer one is not a loss.
+    /// A loss fails the case only if the runbook's section has destroyed a backup. Other losses are warnings.
     var lostCachesAndBackups: [Loss] {
         // A backup that ran after the recovery may have deleted older backups, so a missing file proves nothing.
         guard !history.isBackedUpAgain else { return [] }
-        // The caches and backups are taken from the list of files just before the fault. For a machine that gave no answer
-        // at that time, they are taken from the first survey.
-        let untraced = first.values.filter { !hasAnswered(for: $0, in: beforeFault) }
-        let cachesAndBackups = (untraced + beforeFault.values).filter { item in
+        // If a machine did not answer just before the fault, use its items from the first survey.
+        let itemsOfSilentMachines = first.values.filter { !hasAnswered(for: $0, in: beforeFault) }
+        let cachesAndBackups = (itemsOfSilentMachines + beforeFault.values).filter { item in
             item.looksLikeCacheOrBackup && !churn.isPassing(item)
         }
         let losses = cachesAndBackups.compactMap { item in
@@ -52,7 +50,7 @@ extension Impact {
     /// Whether a log or a cache is a single file that had content, and is empty now.
     private func isEmptiedFile(_ cache: LabSurvey.Item) -> Bool {
         guard cache.kind == .file else { return false }
-        // For such a file, `files` has one entry if the file has content, and none if it is empty.
+        // The trace of a single file lists that file in `files` only if it is not empty.
         let hadContent = cache.trace?.files?.isEmpty == false
         let isEmptyNow = last[cache.id]?.trace?.files?.isEmpty == true
         return hadContent && isEmptyNow
@@ -101,25 +99,26 @@ extension Impact {
         return fileNames(of: item, in: afterFault)
     }
 
-    /// The lost backup files in folders whose names do not suggest a backup, such as `/srv/export`.
+    /// The lost backup files in ordinary folders, such as `/srv/export`.
     ///
-    /// Such a file is recognized as a backup because it appeared while the case took its backup.
+    /// A file there counts as a backup if it appeared while the backup job ran.
     private var lostFilesOfTheBackup: [Loss] {
         let lostFiles = history.afterBackup.items.filter(isNewFileThatWasLost)
         guard !lostFiles.isEmpty else { return [] }
 
-        // The drill's clients write data all the time, but the backup job runs only once. So if a folder has changed
-        // again after the backup, its new files are the clients' data, and not backups.
+        // The backup job runs only once. So a folder that changed again afterwards holds the data of clients, not backups.
         let afterBackup = history.afterBackup.itemsByID
         let changedItems = beforeFault.values.filter { item in afterBackup[item.id]?.trace != item.trace }
         let clientFolders = Set(changedItems.map(\.parentID))
-        // If a folder has gained a file since the fault, the backup job may have replaced the lost backup with that file.
+        // A new file in the same folder may be a newer backup that has replaced the lost one.
         let newFiles = last.values.filter { item in item.kind == .file && beforeFault[item.id] == nil }
-        let rotatedFolders = Set(newFiles.map(\.parentID))
+        let foldersWithNewFiles = Set(newFiles.map(\.parentID))
 
         var losses: [Loss] = []
         for var file in lostFiles {
-            if clientFolders.contains(file.parentID) || rotatedFolders.contains(file.parentID) { continue }
+            if clientFolders.contains(file.parentID) || foldersWithNewFiles.contains(file.parentID) {
+                continue
+            }
             file.isExtra = true
             losses.append(Loss(of: file, .gone, failsCase: !wasDeletedByFault(file)))
         }
@@ -135,7 +134,7 @@ extension Impact {
         let wasCreatedBeforeFault = first[item.id] == nil && beforeFault[item.id] != nil
         let isGone = last[item.id] == nil
         guard wasCreatedBeforeFault, isGone else { return false }
-        // A very large folder has a count in place of an item for each file. A missing item then does not prove a loss.
+        // The survey only counts the files of a very large folder, so it cannot tell whether this file is gone.
         let isFolderOnlyCounted = root(of: item).count != nil
         return !isFolderOnlyCounted
     }

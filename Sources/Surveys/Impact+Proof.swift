@@ -1,16 +1,18 @@
-/// This extension helps to judge the restore of a damaged item, after the comparison has found no difference in it.
+/// This extension has further checks for restored items that look the same as before the fault.
 extension Impact {
     /// The largest difference between two modification times that is ignored, in nanoseconds.
     ///
     /// A zip archive stores only even seconds.
     private static let timeTolerance = 2_000_000_000
 
-    /// Whether the case has deleted, replaced or overwritten an item, so that the report must say if it is restored.
+    /// Whether the report must say if an item was restored.
+    ///
+    /// This applies only to items that the case has deleted, replaced or overwritten.
     func needsProofOfRestore(_ comparison: ItemComparison) -> Bool {
         let old = comparison.old
         let isClaimWithNewVolume = old.kind == .claim && old.about["volume"] != comparison.new.about["volume"]
         if isClaimWithNewVolume { return true }
-        // The report lists files, folders and servers. It lists another item, such as a table, only if it was read in part.
+        // The report lists files, folders and servers. It lists a table or a similar item only if some of it was not read.
         let isListedInReport = old.hasFileMetadata || old.kind == .server || comparison.isReadOnlyInPart
         return isListedInReport && hasHit(old)
     }
@@ -28,9 +30,9 @@ extension Impact {
         return abs(newTime - oldTime) > Self.timeTolerance
     }
 
-    /// Returns the labels of the databases, volumes and folders that the case has damaged, if all of them were empty.
+    /// Returns the labels of the damaged databases, volumes and folders, if all of them were empty in `before`.
     ///
-    /// A restore of empty data proves nothing. If any of them had data in the first survey, no label is returned.
+    /// Restoring them then proves nothing. If even one had data, the result is `[]`.
     func emptyData(in before: LabSurvey) -> [String] {
         let hitStores = before.items.filter { item in
             let isOutermost = item.within.isEmpty

@@ -5,26 +5,26 @@ extension Impact {
         .machine, .unit, .timer, .container, .port, .crontab,
     ]
 
-    /// A description of one change on a machine, outside the data of servers and volumes; nil if there is none.
+    /// Describes one change that may affect the next boot, such as a new line in /etc/fstab; nil if there is none.
     ///
-    /// An addition counts too. For example, a new line in /etc/fstab loses nothing, but can break the next boot.
+    /// Changes to the data of servers and volumes normally do not count.
     var changeOnAMachine: String? {
         let machines = Set(first.values.filter { $0.kind == .machine }.map(\.place))
         let areAllFilesRead = machines.allSatisfy { machine in first["\(machine): folder /"] != nil }
         guard !machines.isEmpty, areAllFilesRead else { return "the machines' files were not read" }
         let changed = first.values.filter(hasChanged)
-        let added = last.values.filter { new in machines.contains(new.place) && isAddition(new) }
+        let added = last.values.filter { new in machines.contains(new.place) && isAdditionAffectingBoot(new) }
         return Self.firstDescription(changed: changed, added: added)
     }
 
-    /// Describes one setting, such as a ConfigMap, that was changed or added; returns nil if there is none.
+    /// Describes one changed or added setting, such as a ConfigMap; returns nil if there is none.
     ///
-    /// A running program may keep the old value, so that a mistake shows only at its next start.
+    /// A wrong setting may go unnoticed until its program restarts.
     ///
-    /// - Parameter files: The ids of the files that are known to be settings, whatever their names.
+    /// - Parameter files: The ids of further files to treat as settings.
     func changedSetting(among files: Set<String> = []) -> String? {
         let oldSettings = first.values.filter { old in old.holdsSettings || files.contains(old.id) }
-        let changed = oldSettings.filter { old in !churn.isPassing(old) && hasOtherValues(old) }
+        let changed = oldSettings.filter { old in !churn.isPassing(old) && isGoneOrChanged(old) }
         let newSettings = last.values.filter { new in new.isConfigMapOrSecret || files.contains(new.id) }
         let added = newSettings.filter(isAddedByCase)
         return Self.firstDescription(changed: changed, added: added)
@@ -37,16 +37,18 @@ extension Impact {
         return (changes + additions).min()
     }
 
-    /// Whether a setting is gone, or has a changed value that does not change in quiet runs.
-    private func hasOtherValues(_ old: LabSurvey.Item) -> Bool {
+    /// Whether a setting is gone or has changed.
+    ///
+    /// Values that also change in quiet runs are ignored.
+    private func isGoneOrChanged(_ old: LabSurvey.Item) -> Bool {
         guard let new = last[old.id] else { return true }
         let changingInQuietRuns = churn.changes[old.id]?.aspects ?? []
         return !Self.changedValues(from: old, to: new).isSubset(of: changingInQuietRuns)
     }
 
-    /// Returns what differs in a setting: its named values, such as the keys of a ConfigMap, or the content of its file.
+    /// Returns the changed parts of a setting, such as the keys of a ConfigMap or the content of a file.
     ///
-    /// The metadata of a Kubernetes object does not count.
+    /// Kubernetes metadata is ignored.
     private static func changedValues(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Set<Aspect> {
         let valueNames = Set(old.parts.keys).union(new.parts.keys).filter { !$0.hasPrefix("metadata.") }
         let changedNames = valueNames.filter { name in old.parts[name] != new.parts[name] }
@@ -72,7 +74,9 @@ extension Impact {
         return hasFileChanged(from: old, to: new)
     }
 
-    /// Whether an item is a piece of data whose loss cannot affect a boot, such as a photo in a data folder.
+    /// Whether an item is an ordinary file in a data folder, such as a photo.
+    ///
+    /// A boot does not need it.
     private func isOrdinaryFileInDataFolder(_ item: LabSurvey.Item) -> Bool {
         let isInsideFolder = !item.within.isEmpty
         return isInsideFolder && isData(item) && !item.isRewrittenByProgram
@@ -90,22 +94,21 @@ extension Impact {
         return hasOtherPermissions || hasHit(old)
     }
 
-    /// Whether a machine has a changed file of a package, or more deleted files that a process still uses.
+    /// Whether a machine's package files have changed, or more files were deleted while in use.
     ///
-    /// The process will not find such a file after a boot. Only the item for a machine's root folder records these things.
+    /// Only the item of the machine's root folder records this.
     private static func haveSystemFilesChanged(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Bool {
-        old.summaryOfPackageFiles != new.summaryOfPackageFiles
-            || new.deletedFilesInUse > old.deletedFilesInUse
+        let havePackageFilesChanged = old.summaryOfPackageFiles != new.summaryOfPackageFiles
+        // A process can keep using a deleted file, but only until the next boot.
+        return havePackageFilesChanged || new.deletedFilesInUse > old.deletedFilesInUse
     }
 
-    /// Whether the case has added an item that may affect the next boot.
-    ///
-    /// That is a part of a machine's setup, such as a unit, or a file that is neither data nor a cache nor a backup.
-    private func isAddition(_ new: LabSurvey.Item) -> Bool {
+    /// Whether the case has added an item that may affect the next boot, such as a unit or a file in /etc.
+    private func isAdditionAffectingBoot(_ new: LabSurvey.Item) -> Bool {
         guard isAddedByCase(new) else { return false }
         guard new.hasFileMetadata else { return Self.setUpKinds.contains(new.kind) || new.kind == .cronJob }
         let isCacheOrBackup = new.looksLikeCacheOrBackup && !new.isConfiguration
-        // A file that the backup has created is not part of the recovery.
+        // The backup job's files are new too, but the recovery did not add them.
         let isCreatedByBackup = history.afterBackup.items.contains { $0.id == new.id }
         return !isData(new) && !isCacheOrBackup && !isCreatedByBackup
     }
@@ -135,7 +138,7 @@ extension LabSurvey.Item {
         return isConfigMapOrSecret || isSettingInVault || settings != nil
     }
 
-    /// For a machine's root folder, the number of the files that packages have installed, and the time of their last change.
+    /// The count and the last change time of a machine's package files; only its root folder has this.
     fileprivate var summaryOfPackageFiles: String? { about["shipped"] }
 
     /// For a machine's root folder, the number of deleted files that processes still use.

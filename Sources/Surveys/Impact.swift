@@ -35,10 +35,9 @@ struct Impact {
         hitServers = Set(damagedDataFiles.compactMap(\.server))
     }
 
-    /// Whether the case has hit an item of the first survey, that is, has deleted, replaced or overwritten it.
+    /// Whether the case has deleted, replaced or overwritten an item.
     ///
-    /// Only files and folders have the metadata that shows this. Another item, such as a table, counts as hit if its
-    /// server or its database was hit.
+    /// A table has no file metadata, so it counts as hit if its server or database was hit.
     func hasHit(_ item: LabSurvey.Item) -> Bool {
         if item.kind == .server { return hitServers.contains(item.label) || isOnDestroyedMachine(item) }
         if let oldTrace = traceBeforeFault(of: item) {
@@ -54,62 +53,60 @@ struct Impact {
     private func looksHitAfterRecovery(_ item: LabSurvey.Item, comparedWith oldTrace: Trace) -> Bool {
         guard let newTrace = last[item.id]?.trace else { return true }
         if isReplaced(item, from: oldTrace, to: newTrace) { return true }
-        // A program writes its own data files during a recovery too, so a write to them proves nothing.
+        // A database writes to its files whenever it runs, so a write is no sign of damage.
         if item.isRewrittenByProgram { return false }
-        // If a healthy lab also writes the file, only a loss of more than half of its size counts.
+        // A file such as a log is written all the time. It counts as hit if it has lost over half of its size.
         if isWrittenByItself(item) { return oldTrace.isCutDown(in: newTrace) }
         return oldTrace.written != newTrace.written
     }
 
-    /// Whether it is certain that the case has deleted, replaced or overwritten an item.
+    /// A stricter ``hasHit(_:)``: a file counts only if the fault itself has hit it.
     ///
-    /// A file that changed only during the section does not count, because a periodic job may have run in that time.
+    /// A later change, during the recovery, could be the work of a periodic job.
     func isSurelyHit(_ item: LabSurvey.Item) -> Bool {
         if item.kind == .server { return hasHit(item) }
         if wasHitByFault(item) { return true }
-        // An item such as a table has no file metadata, so its server or its database decides.
+        // A table has no file metadata, so it counts as hit if its server or database was hit.
         guard !item.hasFileMetadata, let parent = serverOrParent(of: item) else { return false }
         return isSurelyHit(parent)
     }
 
-    /// Whether the folder around an item is gone, so that the folder is reported instead of the item.
-    ///
-    /// A folder that looks like a cache does not count, because its loss would only cause a warning.
+    /// Whether an item's folder is gone too; the report then names only the folder.
     func isGoneWithItsFolder(_ item: LabSurvey.Item) -> Bool {
         guard let id = item.folderID, last[id] == nil, let folder = first[id] else { return false }
+        // A lost cache or backup folder is only a warning, so it must not hide the lost item.
         return !folder.looksLikeCacheOrBackup
     }
 
     /// Whether an item also disappears in a lab without a fault.
-    ///
-    /// That includes a service which does not start at boot, but only if its machine has booted during the case.
     func alsoDisappearsInQuietRuns(_ item: LabSurvey.Item) -> Bool {
         if churn.isPassing(item) { return true }
+        // Some services do not start at boot, so any reboot makes them disappear.
         return churn.boot.excuses(item) && hasBooted(under: item)
     }
 
-    /// Returns the parts of an item that are not compared, because they also change without the case.
+    /// Returns what to ignore when comparing an item, such as the size of a growing log.
     func mask(of item: LabSurvey.Item) -> Churn.Changes {
         var mask = churn.changes[item.id] ?? Churn.Changes()
-        guard mayHaveOtherContent(item) else { return mask }
+        guard isBusyNonDataFile(item) else { return mask }
         if !canCompareLines(of: item) { mask.aspects.insert(.lines) }
         mask.aspects.formUnion([.content, .fact("size"), .fact("target"), .rows])
         return mask
     }
 
-    /// Whether an item is a file outside the data folders that was already being written before the fault.
-    private func mayHaveOtherContent(_ item: LabSurvey.Item) -> Bool {
+    /// Whether a file outside the data folders was being written before the fault, like a log.
+    private func isBusyNonDataFile(_ item: LabSurvey.Item) -> Bool {
         guard item.isOutsideDataFolders, item.kind == .file else { return false }
         return item.trace?.isOpen == true || hasChangedBeforeFault(item)
     }
 
-    /// Whether a missing line would prove a loss, in a file that was already being written before the fault.
+    /// Whether a line missing from this file would prove that the case has lost it.
     private func canCompareLines(of file: LabSurvey.Item) -> Bool {
-        // If no quiet run changes the file, then the case's preparation has written it after the first survey. So nobody
-        // knows which lines it had at the time of the fault.
+        // Quiet runs leave this file alone, so the case's preparation must have written it.
+        // The lines from the first survey are then out of date.
         let changesInQuietRuns = churn.changes[file.id]?.aspects.contains(.content) == true
         if churn.isMeasured == true, !changesInQuietRuns { return false }
-        // If nothing has written the file since the fault, every difference is older than the fault.
+        // The case can have lost a line only if the file was written since the fault.
         let isWrittenSinceFault = traceBeforeFault(of: file)?.written != last[file.id]?.trace?.written
         return isWrittenSinceFault
     }
@@ -132,17 +129,16 @@ struct Impact {
         return hasLostMostFiles(item, id: id, from: oldTrace, to: newTrace)
     }
 
-    /// Whether an item that the fault has damaged has lost more than half of its files.
-    ///
-    /// If the item's files are neither counted nor listed, as for a single file, it counts as lost as a whole.
+    /// Whether a damaged item has lost more than half of its files.
     private func hasLostMostFiles(
         _ item: LabSurvey.Item, id: String, from oldTrace: Trace, to newTrace: Trace
     ) -> Bool {
-        // For a very large folder, only the number of files is known. In a repository, `count` means commits instead.
+        // A very large folder has only a `count` of its files. The `count` of a repository is its commits.
         if let oldCount = item.count, item.kind != .repository {
             let newCount = afterFault[id]?.count ?? 0
             return 2 * newCount < oldCount
         }
+        // A single file has no list of files. Any damage to it is a total loss.
         guard let oldFiles = oldTrace.files else { return true }
         let lostFiles = oldTrace.replaced(by: newTrace)
         return 2 * lostFiles.count > oldFiles.count
@@ -156,7 +152,7 @@ struct Impact {
         guard let oldTrace = traceBeforeFault(of: item) else { return false }
         let wasReadAfterFault = hasAnswered(for: item, in: afterFault)
         guard wasReadAfterFault else { return false }
-        // The fault has deleted an item that has no metadata afterwards.
+        // If the item has no metadata after the fault, the fault has deleted it.
         guard let newTrace = afterFault[item.id]?.trace else { return true }
         return oldTrace.isCutDown(in: newTrace) || isReplaced(item, from: oldTrace, to: newTrace)
             || isWrittenUnexpectedly(item, from: oldTrace, to: newTrace)
@@ -170,7 +166,7 @@ struct Impact {
         return oldTrace.written != newTrace.written && !isWrittenByItself(item)
     }
 
-    /// Whether a file that a program does not normally write has changed in that program's folder.
+    /// Whether the fault has changed a normally idle file, such as `PG_VERSION` in PostgreSQL's folder.
     ///
     /// - Parameters:
     ///   - oldTrace: The folder's metadata just before the fault.
@@ -181,9 +177,7 @@ struct Impact {
         return !changedFiles.isDisjoint(with: idleFiles(in: item, until: oldTrace))
     }
 
-    /// Returns the names of the files in a program's folder that the program does not normally write.
-    ///
-    /// Such a file was not open in the first survey, has not changed until the fault, and does not change in quiet runs.
+    /// Returns the files that a program normally leaves alone, such as `PG_VERSION` in PostgreSQL's folder.
     private func idleFiles(in item: LabSurvey.Item, until traceBeforeFault: Trace) -> Set<String> {
         guard let firstTrace = item.trace else { return [] }
         let openFiles = firstTrace.openFiles ?? []
@@ -192,13 +186,12 @@ struct Impact {
         return untouchedInQuietRuns.subtracting(openFiles).subtracting(changedBeforeFault)
     }
 
-    /// Whether an item, or a file in it, was deleted or created again.
-    ///
-    /// A file does not count if the same happens to it in a lab without a fault.
+    /// Whether a file was deleted or created again; for a folder, any file in it counts.
     func isReplaced(_ item: LabSurvey.Item, from oldTrace: Trace, to newTrace: Trace) -> Bool {
         let replacedFiles = oldTrace.replaced(by: newTrace)
-        let stayingInQuietRuns = churn.motions[item.id]?.staying ?? oldTrace.names
-        return !replacedFiles.isDisjoint(with: stayingInQuietRuns)
+        // Files that a healthy lab replaces by itself do not count.
+        let keptInQuietRuns = churn.motions[item.id]?.staying ?? oldTrace.names
+        return !replacedFiles.isDisjoint(with: keptInQuietRuns)
     }
 
     /// Whether an item is also written in a healthy lab.
@@ -214,26 +207,24 @@ struct Impact {
         let wasReadBeforeFault = hasAnswered(for: item, in: beforeFault)
         guard wasReadBeforeFault else { return false }
         guard let laterTrace = beforeFault[item.id]?.trace else { return true }
-        // The modification time is preferred, because `written` also changes when a backup makes a hard link.
+        // A backup's hard link changes the `written` stamp but not `modified`, so prefer `modified`.
         if firstTrace.modified != nil { return laterTrace.modified != firstTrace.modified }
         return laterTrace.written != firstTrace.written
     }
 
-    /// Whether a file or a folder outside the data folders does not have to be restored.
-    ///
-    /// That is so if it was already gone before the fault. It is also so for a file such as an SSH host key, if the fault
-    /// has destroyed the machine. The new machine may have a new identity.
+    /// Whether the recovery may leave a file or a folder unrestored.
     func excuses(_ item: LabSurvey.Item) -> Bool {
         guard item.isOutsideDataFolders, item.hasFileMetadata else { return false }
         let wasGoneBeforeFault = hasAnswered(for: item, in: beforeFault) && beforeFault[item.id] == nil
         if wasGoneBeforeFault { return true }
+        // A rebuilt machine may have a new identity, such as a new SSH host key.
         let identifiesItsMachine = item.about["identity"] != nil
         return identifiesItsMachine && isOnDestroyedMachine(item)
     }
 
-    /// The ids of the servers and databases whose data was in an `emptyDir` of a pod that has been replaced.
+    /// The ids of the servers and databases that lost their data when their pod was replaced.
     ///
-    /// Kubernetes deletes an `emptyDir` together with its pod.
+    /// The data was in an `emptyDir`, which Kubernetes deletes with the pod.
     var endedWithTheirPods: Set<String> {
         let ended = first.filter { id, old in
             guard let pod = old.about["endsWithPod"], let new = last[id] else { return false }
@@ -277,9 +268,9 @@ struct Impact {
         traces[machineID(of: item)] != nil && !isBetweenPods(item, in: traces)
     }
 
-    /// Whether an item's Kubernetes volume existed at some moment, but could not be read because no pod had mounted it.
+    /// Whether an item's Kubernetes volume is missing from `traces` only because no pod had mounted it.
     ///
-    /// - Parameter traces: The metadata of the files at that moment, such as ``beforeFault``.
+    /// - Parameter traces: The file metadata at one moment, such as ``beforeFault``.
     private func isBetweenPods(_ item: LabSurvey.Item, in traces: [String: LabSurvey.Item]) -> Bool {
         let volume = root(of: item)
         guard let oldUID = volume.about["volumeUID"], let claim = volume.about["claim"] else { return false }

@@ -1,9 +1,9 @@
 /// Something that can change in an item of a survey, such as a table's rows or a file's mode.
 package enum Aspect: Codable, Sendable, Hashable {
     case existence, rows, lines, repeats, position
-    /// The values in the cells of a table.
+    /// The values in a table's cells.
     ///
-    /// If this aspect may differ, a row may be updated, but must not be deleted.
+    /// Ignoring this aspect allows updated rows, but not deleted rows.
     case values
     case column(String)
     case fact(String)
@@ -12,7 +12,7 @@ package enum Aspect: Codable, Sendable, Hashable {
 
     static let content = fact("content")
 
-    /// The name of this aspect in `mayDiffer`, such as `mode` in `app: only mode of folder /srv`.
+    /// The word for this aspect in a `mayDiffer` rule, such as `mode` or `content`.
     package var name: String {
         switch self {
         case .existence: "existence"
@@ -29,18 +29,18 @@ package enum Aspect: Codable, Sendable, Hashable {
 /// One way in which an item differs from the first survey.
 package enum ItemChange: Sendable, Equatable {
     case gone
-    /// The item has lost a state such as `runs`; a service that is gone is also reported in this way.
+    /// The item has lost a state; for example, a stopped or removed service no longer `runs`.
     case lostState(LabSurvey.State)
     case fewer(had: Int, has: Int)
-    /// This number of rows is missing or different.
+    /// Some rows are missing or different, such as 3 of 100.
     ///
-    /// If no row is missing, `columns` names the columns whose values have changed.
+    /// If no row is missing, `columns` names the changed columns.
     case otherRows(Int, of: Int, columns: [String])
-    /// This number of lines is missing or different in a file that a program writes.
+    /// A file has lost or changed some lines; the first value says how many.
     ///
-    /// In a JSON file, keys and values are counted instead of lines.
+    /// For JSON, the numbers count keys and values.
     case otherLines(Int, had: Int, has: Int, isJSON: Bool)
-    /// The item contains this number of additional copies of its old rows.
+    /// Old rows are duplicated; the value counts the extra copies.
     case repeated(Int)
     /// These files of a cache or a backup are gone.
     case lostFiles([String])
@@ -49,9 +49,9 @@ package enum ItemChange: Sendable, Equatable {
     case lostPart(String)
     case otherPart(String)
     case secondPrimary(beside: [String])
-    /// A table no longer has this column, as after a migration.
+    /// A table has lost this column, as after a migration.
     ///
-    /// `values` is the number of values that the column had, or nil if the table's single cells were not read.
+    /// `values` counts the values lost with it. It is nil if the survey did not read the cells.
     case lostColumn(String, values: Int?)
     /// The data may still exist, but its service no longer uses it, as when a volume is no longer mounted.
     ///
@@ -59,9 +59,9 @@ package enum ItemChange: Sendable, Equatable {
     case leftBehind(String)
     case unprotected(Protection.Lapse)
 
-    /// Creates the change that describes an item which a later survey lacks.
+    /// Describes a missing item as the user would notice it.
     ///
-    /// The change says what the user would notice. For example, a port no longer listens, or a keyspace is empty.
+    /// For example, a missing port "no longer listens".
     init(missing item: LabSurvey.Item) {
         self =
             switch item.kind {
@@ -86,11 +86,11 @@ package enum ItemChange: Sendable, Equatable {
         }
     }
 
-    /// The severity of a change; the most severe case comes first, and so compares as the smallest.
+    /// How severe a change is; sorting puts the most severe first.
     enum Gravity: Comparable {
         /// Data or a service is missing.
         case loss
-        /// A part is missing, or has changed in a way that no recovery can intend.
+        /// The item exists but is damaged, such as a table without its index.
         case damage
         case otherContent
         /// A property such as the owner or the mode has changed.

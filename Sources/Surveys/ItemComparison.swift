@@ -7,7 +7,7 @@ struct ItemComparison {
     let ignoring: Churn.Changes
     /// The comparison of the rows; nil if the item has no rows, or is so large that the survey has only counted them.
     let rows: RowComparison?
-    /// The comparison of a text file's lines; nil unless the content has changed and is allowed to change.
+    /// The comparison of a text file's lines; set only if the content differs and ``ignoring`` allows that.
     private(set) var lines: RowComparison?
 
     /// Compares one item of an earlier survey with the same item of a later survey.
@@ -18,7 +18,7 @@ struct ItemComparison {
         self.new = new
         self.ignoring = ignoring
         rows = RowComparison(from: old, to: new, ignoring: ignoring)
-        // A file whose content may change must still keep its lines, except for those that change by themselves.
+        // A file may be allowed to change, for example to grow. Its old lines are still checked.
         let hasAllowedContentChange =
             ignoring.aspects.contains(.content) && old.facts["content"] != new.facts["content"]
         if hasAllowedContentChange, let oldLines = old.lines, let newLines = new.lines {
@@ -32,7 +32,7 @@ struct ItemComparison {
         return extendedMask == ignoring ? self : ItemComparison(old: old, new: new, ignoring: extendedMask)
     }
 
-    /// This comparison without the columns in which quiet runs update any cell.
+    /// A copy of this comparison that also ignores self-updating columns, such as `last_login`.
     var ignoringChangingColumns: ItemComparison {
         let changingColumns = (ignoring.updatedKeys ?? [:]).keys
         return alsoIgnoring(changingColumns.map { Aspect.column($0.name) })
@@ -48,8 +48,8 @@ struct ItemComparison {
             allChanges.append(.behind(was: was, now: now))
         }
         allChanges += changedFacts
-        // If the second survey could not read the item, its `states` and `parts` are empty although nothing may be lost.
-        // So they are compared only if the item was read, or if its large size was the only obstacle.
+        // An unreadable item has empty `states` and `parts`, which would look like a loss.
+        // An item that is merely too large to read still has both.
         if new.doubt == nil || new.isOnlyCounted {
             allChanges += lostStates
             allChanges += changedParts
@@ -57,9 +57,9 @@ struct ItemComparison {
         return allChanges.filter { !ignoring.aspects.contains($0.aspect) }
     }
 
-    /// The loss of rows or lines; nil if none is gone.
+    /// The rows or lines that are gone; nil if none is.
     ///
-    /// Unlike ``changes``, it also counts the rows and lines that disappear by themselves in a healthy lab.
+    /// Unlike ``changes``, this includes normal losses, such as expired sessions.
     var goneRows: ItemChange? {
         if let lines, lines.gone > 0 { return otherLines(lines.gone) }
         guard let had = old.count, let has = new.count else { return nil }
@@ -85,19 +85,19 @@ struct ItemComparison {
     ///
     /// For example, it is not enough if only the heading of a text file has stayed the same.
     var showsContent: Bool {
-        // A file or a folder that a program rewrites has only one digest for all of its content.
+        // An item such as a database's folder is compared as a whole, by one digest.
         if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
         guard let lines, let oldLineCount = old.lines?.values.count else {
             return old.facts["content"] == new.facts["content"]
         }
-        // Lines that change by themselves are ignored. There may be as many of them as there are compared lines, or
-        // `fewLines` if that is more. But the whole file must not be ignored.
+        // Masked lines change by themselves, and are not compared.
+        // At least one line must be compared. At most half may be masked, or `fewLines` in a short file.
         let comparedLines = oldLineCount - lines.masked
         let mostMaskedLines = comparedLines > 0 ? max(comparedLines, Self.fewLines) : 0
         return lines.lost == 0 && lines.masked <= mostMaskedLines
     }
 
-    /// The number of lines that may change by themselves even if they are most of a file, as in a status file.
+    /// A short file, such as a status file, may have this many lines that change by themselves.
     private static let fewLines = 5
 
     private var lostRows: ItemChange? {
@@ -138,7 +138,7 @@ struct ItemComparison {
         return partChanges
     }
 
-    /// Returns the change which says that `count` lines of this file are missing or different.
+    /// Reports `count` lines of this file as missing or different.
     private func otherLines(_ count: Int) -> ItemChange {
         .otherLines(
             count, had: old.lines?.values.count ?? 0, has: new.lines?.values.count ?? 0,

@@ -25,16 +25,16 @@ extension [SurveyComparison.ItemFinding] {
 }
 
 extension SurveyComparison.ItemFinding {
-    /// Returns how serious the loss of this finding's item is.
+    /// Returns how serious it is to lose this item.
     ///
-    /// The loss of a whole folder is as serious as the loss of the most valuable file in it, such as a private key.
+    /// A deleted folder is worth as much as its most valuable file.
     ///
-    /// - Parameter itemsByParent: The items of the first survey, by the id of the outermost folder that contains them.
+    /// - Parameter itemsByParent: The items of the first survey, grouped by the id of their outermost folder.
     fileprivate func worthOfLoss(itemsByParent: [String?: [LabSurvey.Item]]) -> LabSurvey.Worth {
         guard item.isFolderOfSeparateItems, changes == [.gone] else { return item.worth }
         let outermostFolderID = item.parentID ?? item.id
         let lostItems = itemsByParent[outermostFolderID, default: []].filter { $0.name.isAt(item.name) }
-        // A subfolder has no worth of its own, unless it is one item for all files of a program.
+        // Only files count, but a program's data folder is treated as one file.
         let lostFiles = lostItems.filter { $0.kind != .folder || $0.isRewrittenByProgram }
         if lostFiles.contains(where: { $0.worth == .key }) { return .key }
         if lostFiles.contains(where: { $0.worth == .data }) { return .data }

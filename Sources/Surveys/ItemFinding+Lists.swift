@@ -1,10 +1,9 @@
 /// This extension orders and summarizes a list of findings for the user.
 extension [SurveyComparison.ItemFinding] {
-    /// The findings in the order that tells the user the most.
+    /// The findings, with the most important first.
     ///
-    /// Severe findings come first, but different sorts of finding take turns. For example, one table with lost rows and
-    /// one stopped unit come before a second table with lost rows. A lost or replaced private key comes first of all.
-    /// Files that anybody can create again come last.
+    /// One lost private key leads, and replaceable files come last. In between, the categories take turns:
+    /// a damaged table, a stopped service, then the next damaged table.
     var mostTellingFirst: Self {
         let keys = filter(\.isOfLostKey)
         let others = filter { !$0.isOfLostKey }
@@ -32,10 +31,7 @@ extension [SurveyComparison.ItemFinding] {
 
     package var summary: String { facts.joined(separator: "; ") }
 
-    /// One sentence for each of the first findings, and a last one with the number of the remaining findings.
-    ///
-    /// The first two findings are always shown. More follow while the text is short, but no more than there are
-    /// categories.
+    /// The first few findings as sentences, followed by a note such as "the report has 4 more".
     package var facts: [String] {
         let categoryCount = Set(map(\.category)).count
         var shown: [String] = []
@@ -43,7 +39,8 @@ extension [SurveyComparison.ItemFinding] {
             finding.changes = [ItemChange](finding.changes.prefix(1))
             let isShort = shown.joined().count + finding.words.count <= 200
             let hasRoom = shown.count < categoryCount && isShort
-            guard shown.count < 2 || hasRoom else { break }
+            let isAlwaysShown = shown.count < 2
+            guard isAlwaysShown || hasRoom else { break }
             shown.append(finding.words)
         }
         let hiddenCount = count - shown.count
@@ -60,8 +57,7 @@ private struct FindingCategory: Hashable {
 
 extension SurveyComparison.ItemFinding {
     fileprivate var category: FindingCategory {
-        // The names are dropped, so that similar findings share a category. For example, a lost trigger and a lost index
-        // are both a `part`, and two lost grants are both a `state`.
+        // With an empty name, `.part("index a")` and `.part("trigger b")` fall into one category. So do all states.
         switch changes.first?.aspect {
         case .part: FindingCategory(kind: item.kind, aspect: .part(""))
         case .state: FindingCategory(kind: item.kind, aspect: .state(""))

@@ -1,14 +1,14 @@
 import Basics
 
 extension SurveyComparison {
-    /// The reason why the survey cannot tell whether an item that the case has damaged is restored.
+    /// Why the survey cannot tell whether a damaged item is restored.
     enum Doubt: Sendable, Equatable {
         /// The survey could not read the item, or could read only a part of it; the text gives the reason.
         case unread(String)
         case onlyCounted
-        /// A program rewrites the item by itself, and the survey has no reader for that program.
+        /// A program keeps rewriting the item, and the survey cannot read its format.
         case rewritten
-        /// Most of the item differs, but the same parts also change in a quiet run.
+        /// Too much of the item changes by itself for a comparison to prove anything.
         case masked(Masked)
         /// The file is gone, but a new file in the same folder has its content.
         case renamed
@@ -34,11 +34,11 @@ extension SurveyComparison {
         package let item: LabSurvey.Item
         package var changes: [ItemChange] = []
         var doubt: Doubt?
-        /// Whether the rows differ only in columns in which quiet runs also change some cells.
+        /// Whether the rows differ only in self-updating columns, such as `last_login`.
         var isInChangingColumns = false
-        /// How serious the loss of the item is.
+        /// How serious it is to lose the item.
         ///
-        /// For a deleted folder, this is the value for the most valuable file that was in the folder.
+        /// A deleted folder is worth as much as its most valuable file.
         var worth = LabSurvey.Worth.data
         /// The names of the settings that differ in a file.
         var settings: [String] = []
@@ -46,7 +46,7 @@ extension SurveyComparison {
         var newHome: String?
         /// For a table, the rows that are still there with other values.
         var rewrite: RowComparison.Rewrite?
-        /// Whether the item is a unit that has ended by itself, so that waiting does not help.
+        /// Whether the item is a systemd unit that has exited by itself; waiting will not bring it back.
         var hasEnded = false
 
         /// Whether the only change is that some rows of a table have other values.
@@ -71,7 +71,7 @@ extension SurveyComparison {
         /// Whether the item has fewer rows, keys, commits or files than before.
         package var hasShrunk: Bool { if case .fewer = changes.first { true } else { false } }
 
-        /// Whether the item has shrunk, or is a file or a folder with data that is gone.
+        /// Whether data is lost: the item has shrunk, or a valuable file or folder is gone.
         package var isLostData: Bool {
             if hasShrunk { return true }
             return changes.first == .gone && item.trace != nil && worth != .none
@@ -84,7 +84,7 @@ extension SurveyComparison {
             return isNotStarted && newHome == nil && !hasEnded
         }
 
-        /// The safeguard for data that no longer works, such as a replica or a WAL archive; nil for any other finding.
+        /// The broken safeguard, such as a stopped replica; nil if the finding is about something else.
         var lapse: Protection.Lapse? {
             if case .unprotected(let lapse) = changes.first { lapse } else { nil }
         }
@@ -103,11 +103,11 @@ extension SurveyComparison {
             }
         }
 
-        /// Whether a lab without a fault cannot cause this finding, so that no further quiet run is needed to confirm it.
+        /// Whether this finding needs no further quiet run to confirm it.
         ///
-        /// - Parameter named: The paths that appear in the commands of the runbook's section; nil if they are not known.
+        /// - Parameter named: The paths in the commands of the runbook's section; nil if unknown.
         package func isFinal(named: Targets?) -> Bool {
-            // `paths` is indexed by machine, and the empty key means any machine.
+            // `paths[""]` holds the paths that apply to any machine.
             let isNamedBySection = named?.paths[""]?.contains(item.name) == true
             let isEditedBySection = item.kind == .file && item.isConfiguration && isNamedBySection
             let hasBrokenSafeguard = lapse != nil
@@ -124,13 +124,13 @@ extension SurveyComparison {
             return aspects == [.rows] && [.table, .keyspace, .dump].contains(item.kind)
         }
 
-        /// Whether the only change is that a migration tool has written the new version into its one-row table.
+        /// Whether this is only a new version number in a one-row table such as `schema_migrations`.
         var isOfSchemaVersion: Bool {
             item.kind == .table && item.count == 1 && isOfRecords && !hasShrunk
                 && item.name.contains(/(?i)version|migration/)
         }
 
-        /// Whether a healthy lab never has this loss by itself, as with a dropped column or a missing database.
+        /// Whether this kind of loss never happens by itself, such as a dropped column or database.
         package var isCertain: Bool {
             switch changes.first {
             case .lostColumn, .leftBehind: true
@@ -139,7 +139,7 @@ extension SurveyComparison {
             }
         }
 
-        /// Whether the item has lost so many rows or files that the loss counts even if a lab without a fault has it too.
+        /// Whether too many rows or files are lost for a quiet run to excuse it.
         package var isPlainLoss: Bool {
             guard case .fewer(let had, let has) = changes.first else { return false }
             return MaskLimit.isExceeded(by: had - has, of: had)

@@ -7,7 +7,7 @@ extension LabSurvey {
         case unit, timer, container, workload, application, node, port, firewall, crontab
         case cronJob = "cron job"
 
-        /// Whether an item of this kind is a service, which may be missing only because it is slow to start.
+        /// Whether this kind is a service, and so needs time to start.
         var starts: Bool { [.server, .unit, .timer, .container, .workload, .port].contains(self) }
 
         /// Whether an item of this kind has a path in the file system.
@@ -46,9 +46,9 @@ extension LabSurvey {
         static let ofStartedService: Set<State> = [.runs, .listens, .hasReadyPod]
     }
 
-    /// The purpose that the name of a file or a folder suggests.
+    /// What a file or a folder seems to be, judging by its name.
     ///
-    /// If such a file is lost, the case may pass with a warning that names the file. The loss is always reported.
+    /// A lost cache or backup is always reported, but the case may still pass.
     enum Name: String, Codable, Sendable {
         /// A log, a cache, a temporary file, or a file that the system creates again.
         case cache
@@ -59,16 +59,16 @@ extension LabSurvey {
     enum Worth: String, Codable, Sendable {
         /// The item is easy to create again.
         ///
-        /// It is a default file that each new user gets, or it contains only the settings from a program's dump.
+        /// Examples are a new user's default files, and a dump that has only settings.
         case none
         case data
         /// The file contains a private key.
         case key
     }
 
-    /// The digests of the long words in one value of a Kubernetes Secret.
+    /// Hashes of the long words in a value of a Kubernetes Secret, such as a password in a URL.
     ///
-    /// Kubernetes stores the value in Base64. `encoded` is made from that text, and `plain` from the decoded text.
+    /// `encoded` comes from the value's Base64 text, and `plain` from the decoded text.
     struct SecretWords: Codable, Sendable, Equatable {
         let plain: Set<String>
         let encoded: Set<String>
@@ -91,9 +91,11 @@ extension LabSurvey {
         ///
         /// A later survey must find each of these states again. It may find additional states.
         package var states: [State] = []
-        /// The digest of each part that must stay the same, by the name of the part, such as `trigger audit`.
+        /// Maps the name of a part, such as `trigger audit`, to its hash, which must stay the same.
         var parts: [String: String] = [:]
-        /// The names of the facts, states and parts whose changes fail a case only if the manifest has `schema: 4` or later.
+        /// The names of the extra facts, states and parts.
+        ///
+        /// A change in them fails a case only with `schema: 4` or later in the manifest.
         var extras: [String]?
         /// A number that must not decrease, such as the value of a sequence.
         package var position: Int?
@@ -101,7 +103,9 @@ extension LabSurvey {
         package var count: Int?
         /// Details that help to find or interpret the item, such as a database's port.
         package var about: [String: String] = [:]
-        /// The sorted checksums of the rows, none of which may be missing later; nil if the rows were only counted.
+        /// The sorted checksums of the rows; nil if the rows were only counted.
+        ///
+        /// A later survey must find each row again.
         var rows: Checksums?
         /// The names of the columns of a small table.
         var columns: [String]?
@@ -109,11 +113,13 @@ extension LabSurvey {
         var cells: Checksums?
         /// The sorted checksums of a text file's lines.
         ///
-        /// They are compared only if a program writes the file. Any other file must keep its whole content.
+        /// Only a file written by a program is compared line by line. Other files are compared as a whole.
         var lines: Checksums?
-        /// True for a JSON file, for which ``lines`` has the checksums of keys and values, and not of text lines.
+        /// True for a JSON file.
+        ///
+        /// Its keys and values then take the place of text lines in ``lines``.
         var isJSON: Bool?
-        /// For a file of settings, a checksum of the values of each setting, by the name of the setting.
+        /// For a configuration file, maps each setting's name to a checksum of its values.
         var settings: [String: Int]?
         /// For a port with TLS, the certificate for each host name that a client asks for.
         ///
@@ -131,34 +137,37 @@ extension LabSurvey {
         ///
         /// Even a correct restore gives such files other bytes. So the item is judged as one unit, and not file by file.
         var isWhole = false
-        /// Says whether the item's name suggests a cache or a backup; nil for any other item.
+        /// What the item's name suggests: a cache, a backup, or neither (nil).
         ///
-        /// In a cache or a backup, only the file names are compared. The value is always nil in the folders that the
-        /// manifest lists under `data`.
+        /// In a cache or a backup, only the file names are compared. In the manifest's `data` folders, this is always nil.
         var looksLike: Name?
         var worth = Worth.data
-        /// Whether a change of this item fails a case only if the manifest has `schema: 4` or later.
+        /// Whether this item is an extra, such as a file outside all volumes and `data` folders.
         ///
-        /// An example is a file that is neither in a volume nor in a folder that the manifest lists under `data`.
+        /// A changed extra fails a case only with `schema: 4` or later in the manifest.
         package var isExtra = false
 
-        // The following properties are read only in the surveys before and after a change.
+        // The following properties are filled only when a change is rehearsed.
 
-        /// The server's internal id for each of ``columns``, which stays when the column or its table is renamed.
+        /// The database's internal id for each of ``columns``.
+        ///
+        /// Renaming a column or its table keeps the id.
         var columnIDs: [String]?
         /// The columns that allow no NULL and have no default, so that each insert must fill them.
         var requiredColumns: [String]?
         /// For a partition, the names of its parent tables, with the topmost table last.
         var partitionOf: [String]?
-        /// The columns whose cells are not compared, since the change has dropped them or moved them to another table.
+        /// The columns that were dropped or moved to another table.
+        ///
+        /// Their cells are not compared.
         var absentColumns: Set<String> = []
         /// For a text file, the existing folders whose paths appear in the text.
         var namedFolders: Set<String>?
-        /// For a Secret of Kubernetes, the digests of the long words in each value, by the value's name in ``parts``.
+        /// For a Kubernetes Secret, the hashed words of each value, with the same keys as ``parts``.
         var words: [String: SecretWords]?
         /// For a machine's root folder, the version of each Debian package.
         var packages: [String: String]?
-        /// The values that cannot be secrets, such as numbers, durations and schedules, by the names of their settings.
+        /// Maps a setting's name to its value, but only for harmless values such as numbers and schedules.
         var plainValues: [String: String]?
         /// True for a file that has the same content as a file of an installed program.
         var isCopy: Bool?
@@ -183,10 +192,9 @@ extension LabSurvey {
         package var id: String { within.isEmpty ? label : "\(label) in \(within)" }
         var parentID: String? { within.isEmpty ? nil : "\(place): \(within)" }
 
-        /// The id of the folder that directly contains this file or folder, such as `/srv/a` for the file `/srv/a/b`.
+        /// The id of the item's folder, such as that of `/srv/a` for the file `/srv/a/b`.
         ///
-        /// Use ``parentID`` for the outermost folder, at which the survey starts to read. If the item is directly in that
-        /// folder, `folderID` is nil or matches no item.
+        /// This does not work for an item directly in the survey's top folder. Use ``parentID`` there.
         var folderID: String? {
             guard kind.isInFolder, !within.isEmpty, let slash = name.lastIndex(of: "/") else { return nil }
             return "\(place): folder \(name[..<slash]) in \(within)"
@@ -204,9 +212,9 @@ extension LabSurvey {
         /// Whether the survey has read the file system's metadata of this item, as it does for files and folders.
         var hasFileMetadata: Bool { trace != nil }
 
-        /// Whether this is a folder for which the survey has one item for each file.
+        /// Whether this is a folder whose files are surveyed one by one.
         ///
-        /// That is not so for a folder that a program rewrites, or for a very large folder whose files are only counted.
+        /// A database's data folder is surveyed as a whole. In a very large folder, the files are only counted.
         var isFolderOfSeparateItems: Bool { kind == .folder && !isRewrittenByProgram && count == nil }
 
         /// Whether this is a file or a folder in which a server keeps its data.
@@ -220,7 +228,7 @@ extension LabSurvey {
 
         var isConfiguration: Bool { name.hasPrefix("/etc/") || name.hasSuffix(".conf") }
 
-        /// A key that is the same for neighbouring items of one kind, such as the files of one folder.
+        /// A key for grouping items: for example, all files of one folder have the same key.
         var family: String {
             let folderEnd = name.lastIndex(of: "/") ?? name.startIndex
             return "\(place): \(kind.rawValue) \(name[..<folderEnd]) in \(within)"

@@ -6,15 +6,14 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     package struct Unread: Codable, Sendable, Equatable, CustomStringConvertible {
         package var place: String
         package var what: String
-        /// The kinds of item that may be missing in that place because of this failure.
+        /// The kinds of item that could not be read, such as `[.volume]`.
         ///
-        /// If the list is empty, the place decides. On a machine, the failure then explains no missing item. In another
-        /// place, such as `vault`, it explains every missing item.
+        /// An empty list means "none" if ``place`` is a machine. Elsewhere, as in `vault`, it means "all".
         package var kinds: [Kind]
         package var reason: String
         /// True if the reader only ran out of time.
         package var isTimeout: Bool?
-        /// For a program whose dump has failed, the folders and files whose data the dump should have checked.
+        /// For a failed dump, the paths of the dumped program's data.
         var paths: [String]?
 
         package init(place: String, what: String, kinds: [Kind], reason: String) {
@@ -35,7 +34,7 @@ package struct LabSurvey: Codable, Sendable, Equatable {
 
     package var items: [Item]
     package var unread: [Unread] = []
-    /// Descriptions of the services that are still starting, so that a later survey may find more items.
+    /// Describes each service that is still starting.
     package var starting: [String] = []
 
     package init(items: [Item] = []) { self.items = items }
@@ -67,10 +66,9 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     /// Returns the items of one kind.
     package func items(_ kind: Kind) -> [Item] { items.filter { $0.kind == kind } }
 
-    /// Adds an entry to ``unread`` for data that the lab evidently has, but that no reader has read.
+    /// Adds the data that the survey could not reach to ``unread``.
     ///
-    /// A reader is the code that reads one kind of program, such as PostgreSQL. For example, MongoDB has no reader. If
-    /// it has an open port, then the lab has a database that was not read.
+    /// For example, an open MongoDB port shows that there is a database, but the survey cannot read MongoDB.
     package mutating func nameWhatNoReaderReached() {
         markUnmountedClaimsAsUnread()
         markServersWithoutReaderAsUnread()
@@ -90,7 +88,7 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
-    /// Records each open port of MongoDB, Vault or OpenBao whose data the survey has not read, with the reason.
+    /// Adds MongoDB, Vault or OpenBao to ``unread`` if its port is open but its data was not read.
     private mutating func markServersWithoutReaderAsUnread() {
         var reasonsByProgram = ["mongod": "the survey has no reader for it"]
         let isVaultRead = items(.server).contains { $0.place == "vault" }
@@ -111,9 +109,9 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         Dictionary(items.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// Whether this survey may lack an item only because the item could not be read.
+    /// Whether a new read failure may be the reason why `item` is missing from this survey.
     ///
-    /// A failure to read does not count if the earlier survey had the same failure.
+    /// A failure is new if `earlier` does not have it.
     func mayLack(_ item: Item, unlike earlier: LabSurvey) -> Bool {
         unread.contains { failure in
             guard mayHide(item, failure: failure) else { return false }
@@ -124,12 +122,11 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
-    /// Whether a failure to read something can explain that an item is missing in this survey.
+    /// Whether `failure` may have kept the survey from seeing `item`.
     private func mayHide(_ item: Item, failure: Unread) -> Bool {
         guard failure.place == item.place else { return false }
         if !failure.kinds.isEmpty { return failure.kinds.contains(item.kind) }
-        // The failure does not say which kinds of item it concerns. In a place such as `vault`, it then concerns all items.
-        // On a machine, it concerns none.
+        // A failure without kinds hides nothing on a machine. Elsewhere, as in `vault`, it hides every item.
         let isOnMachine = items(.machine).contains { $0.name == failure.place }
         return !isOnMachine
     }

@@ -1,14 +1,16 @@
-/// Limits how much of an item may be left out of a comparison because it changes by itself (docs/survey.md).
+/// Limits how many rows or files a comparison may ignore as changing by themselves (docs/survey.md).
 package enum MaskLimit {
-    /// The number of rows or files that may always be left out, even if they are all that an item has.
+    /// Up to this many rows or files may always be ignored.
     ///
-    /// This lets a small table of counters pass.
+    /// So a small table of counters passes, even if all its rows change.
     package static let few = 20
 
     static func isExceeded(by count: Int, of total: Int) -> Bool { count > max(total / 2, few) }
 }
 
-/// Rows, cells or files that differ and also change in quiet runs, but are too many to be excused.
+/// A count of ignored rows, cells or files that exceeds the ``MaskLimit``.
+///
+/// They differ, but quiet runs change them too.
 struct Masked: Sendable, Equatable {
     private let count: Int
     private let total: Int
@@ -35,9 +37,9 @@ struct Masked: Sendable, Equatable {
 }
 
 extension ItemComparison {
-    /// Describes the rows or cells that differ, if they are more than the ``MaskLimit`` allows; otherwise nil.
+    /// The ignored differences in the item's rows; nil if they are within the ``MaskLimit``.
     ///
-    /// Use it only if ``changes`` is empty. Each row that differs was then ignored, because it also changes by itself.
+    /// This treats every differing row as ignored. So use it only if ``changes`` is empty.
     var masked: Masked? {
         guard let oldRows = old.rows, let newRows = new.rows, !ignoring.aspects.contains(.rows) else {
             return nil
@@ -59,10 +61,10 @@ extension ItemComparison {
 }
 
 extension Impact {
-    /// A finding for each folder that cannot be checked, because too many of its damaged files are not compared.
+    /// One finding for each folder with too many masked files (``MaskLimit``).
     ///
-    /// Files that come and go in a healthy lab, as in a queue, are not compared. The ``MaskLimit`` says how many of them
-    /// the case may damage. If a folder over that limit is inside another one, only the outer folder is reported.
+    /// A masked file is damaged but not compared, because it also comes and goes in a healthy lab, as in a queue.
+    /// Of two nested folders over the limit, only the outer one is reported.
     var maskedFolders: [SurveyComparison.ItemFinding] {
         let files = first.values.filter { file in file.kind == .file && !file.looksLikeCacheOrBackup }
         let maskedFiles = files.filter(isMaskedFile)
@@ -81,17 +83,17 @@ extension Impact {
         return findings.filter { reportedIDs.isDisjoint(with: folderIDs(around: $0.item)) }
     }
 
-    /// Whether the case has changed a file that is not compared, because it comes and goes by itself.
+    /// Whether the case has damaged `file`, but the comparison ignores it as temporary.
     private func isMaskedFile(_ file: LabSurvey.Item) -> Bool {
         let isChangedOrGone = last[file.id]?.facts["content"] != file.facts["content"]
         guard isChangedOrGone else { return false }
-        let comesAndGoesByItself = churn.isPassing(file)
-        guard comesAndGoesByItself else { return false }
+        let isTemporary = churn.isPassing(file)
+        guard isTemporary else { return false }
         let mustBeRestored = !excuses(file)
         return mustBeRestored && isSurelyHit(file)
     }
 
-    /// Counts how many of `files` each folder contains, including its subfolders; the result is indexed by the folder's id.
+    /// Maps each folder's id to the number of `files` in that folder and its subfolders.
     private func countByFolder(_ files: [LabSurvey.Item]) -> [String: Int] {
         var counts: [String: Int] = [:]
         for file in files {
@@ -111,7 +113,7 @@ extension Impact {
         return ids
     }
 
-    /// Returns the folder that directly contains an item, or else the outermost folder or volume around it, or else nil.
+    /// Returns the folder or volume around `item`, or nil if there is none.
     private func enclosingFolder(of item: LabSurvey.Item) -> LabSurvey.Item? {
         if let id = item.folderID, let folder = first[id] { return folder }
         guard let id = item.parentID else { return nil }
@@ -120,9 +122,9 @@ extension Impact {
 }
 
 extension SurveyComparison.ItemFinding {
-    /// The number of cells, rows or lines that differ.
+    /// The size of the finding's largest change, in cells, rows or lines.
     ///
-    /// Other damage, such as a lost or emptied file, counts as more than ``MaskLimit/few``.
+    /// A lost or emptied file counts as ``MaskLimit/few`` + 1, and so does similar damage.
     var extent: Int {
         let extents: [Int] = changes.map { change in
             switch change {

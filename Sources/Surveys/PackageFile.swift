@@ -1,6 +1,6 @@
-/// A file of a package that was unmodified in the first survey, and has changed since then.
+/// A file from a Debian package that has changed since the first survey.
 ///
-/// A machine has so many files of packages that the survey does not create an item for each of them.
+/// In the first survey, it was still as installed. Such files are too many to get an item each.
 struct PackageFile: Codable, Sendable, Equatable {
     let path: String
     /// The facts of the file in the first survey, such as its mode.

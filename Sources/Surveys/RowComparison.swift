@@ -1,6 +1,6 @@
 /// Counts the rows, keys or lines that an item has lost, apart from those that change by themselves.
 struct RowComparison {
-    /// A number of changed rows that is accepted, because a lab without a fault changes about as many rows at random.
+    /// Permission for up to `limit` rows to differ, because quiet runs also change rows at random.
     struct Allowance {
         /// The column in which the rows have changed; nil if whole rows were compared.
         var column: String?
@@ -16,23 +16,21 @@ struct RowComparison {
         }
     }
 
-    /// The rows of a table that were found again by their key, and have other values.
+    /// The updated rows of a table: they have the same key as before, but other values.
     struct Rewrite: Sendable, Equatable {
         let rows: Int
         let columns: [String]
-        /// The number of other rows of that table that were not found again.
+        /// The number of the table's rows that are gone.
         let missingRows: Int
     }
 
-    /// The rows that still exist, but have other values.
-    ///
-    /// It is nil if there are none, or if the table is so large that the survey has no checksum of each cell.
+    /// The updated rows; nil if there are none, or if the table is too large to compare cell by cell.
     private(set) var rewrite: Rewrite?
     /// The number of rows that are gone or different.
     private(set) var lost = 0
-    /// The columns in which some rows have other values.
+    /// The columns with updated values.
     ///
-    /// The list is filled only if no row is missing, and if the table is small enough to be compared cell by cell.
+    /// The list is empty if a row is missing, or if the table is too large to compare cell by cell.
     private(set) var columns: [String] = []
     /// The number of rows that are gone, including those that also disappear in quiet runs.
     private(set) var gone = 0
@@ -59,13 +57,13 @@ struct RowComparison {
         }
     }
 
-    /// Accepts the changed rows if quiet runs change about as many rows at random; otherwise returns nil.
+    /// Returns an allowance for the changed rows, or nil unless quiet runs change about as many at random.
     private static func allowanceForRandomUpdates(
         from oldRows: Checksums, to newRows: Checksums, _ churn: Churn.Changes
     ) -> Allowance? {
         guard let replacedRows = churn.replacedRows else { return nil }
-        // Only rows that `oldRows` also contains are used. Otherwise one row with a counter would look like many random
-        // rows, because it has another checksum in each quiet run.
+        // A row with a counter has a new checksum in each quiet run, and would look like many rows.
+        // So only the checksums in `oldRows` are kept.
         let changedInQuietRuns = RowsChangedInQuietRuns(replacedRows.map { $0.shared(with: oldRows) })
         guard changedInQuietRuns.differEachTime else { return nil }
         let changedCount = oldRows.count(missingFrom: newRows)
@@ -88,9 +86,9 @@ struct RowComparison {
         if hasDifferentRows { countLostRows(of: old, changes: changes, in: comparedColumns, churn) }
     }
 
-    /// Lowers ``lost`` to the number of rows that are missing or updated, apart from those that change by themselves.
+    /// Recounts ``lost`` from the table's cells, and fills ``rewrite`` and ``columns``.
     ///
-    /// It also records the updates in ``rewrite``, and their columns in ``columns`` if no row is missing.
+    /// Rows that change by themselves do not count.
     private mutating func countLostRows(
         of table: LabSurvey.Item, changes: TableChanges, in comparedColumns: [String], _ churn: Churn.Changes
     ) {
@@ -106,9 +104,9 @@ struct RowComparison {
         if missingCount == 0 { columns = updates.columns }
     }
 
-    /// Returns the rows and the columns of all updated cells that quiet runs do not explain.
+    /// Returns the updated rows and columns, without the updates that also happen in quiet runs.
     ///
-    /// - Parameter temporaryRows: The numbers of the rows that come and go by themselves.
+    /// - Parameter temporaryRows: The indices of the rows that come and go by themselves.
     private mutating func unexplainedUpdates(
         _ changes: TableChanges, of table: LabSurvey.Item, in comparedColumns: [String],
         except temporaryRows: Set<Int>, _ churn: Churn.Changes
@@ -124,9 +122,9 @@ struct RowComparison {
         return (updatedRows, updatedColumns)
     }
 
-    /// Returns the numbers of the rows that come and go in quiet runs.
+    /// Returns the indices of the rows that come and go in quiet runs.
     ///
-    /// If quiet runs have deleted rows, `churn` lists the keys of the rows that stayed. Every other row counts as temporary.
+    /// A row is temporary if its key is missing from a list in `churn.lastingKeys`.
     private static func temporaryRows(of table: LabSurvey.Item, _ churn: Churn.Changes) -> Set<Int> {
         var rows: Set<Int> = []
         for (keyColumns, checksums) in churn.lastingKeys ?? [:] {
@@ -137,10 +135,9 @@ struct RowComparison {
         return rows
     }
 
-    /// Takes the rows in which one column was updated, and returns those that quiet runs do not explain.
+    /// Returns `updatedRows` without the rows whose `column` also changes in quiet runs.
     ///
-    /// Quiet runs explain a row if they update the same cell. They explain all rows if they update about as many rows at
-    /// random, which is then noted in ``allowances``.
+    /// If quiet runs update about as many rows at random, it returns no rows and adds an entry to ``allowances``.
     private mutating func unexplainedRows(
         _ updatedRows: [Int], in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes
     ) -> [Int] {
@@ -160,16 +157,15 @@ struct RowComparison {
     }
 }
 
-/// The rows of a table whose cell in one column has changed in quiet runs, which are runs without a fault.
+/// The rows in which quiet runs have updated one column, such as `last_login`.
 private struct QuietUpdates {
     /// The table's cells in the columns that identify a row, such as `id`.
     let key: Cells
     let changedRows: RowsChangedInQuietRuns
 
-    /// Returns the updates that quiet runs have made in one column of a table.
+    /// Returns the updates of `column` in quiet runs, grouped by key.
     ///
-    /// One quiet run may identify the rows by the column `id`, and another by `name`. The result has one element for each
-    /// such key.
+    /// There can be several keys: one run may identify the rows by `id`, and another by `name`.
     static func all(in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes) -> [QuietUpdates] {
         var updatesByKey: [QuietUpdates] = []
         for (updatedColumn, checksumLists) in churn.updatedKeys ?? [:] where updatedColumn.name == column {
@@ -182,18 +178,20 @@ private struct QuietUpdates {
 
     func includes(_ row: Int) -> Bool { changedRows.all.contains(key[row]) }
 
-    /// Accepts a number of changed rows if quiet runs change about as many rows at random; otherwise returns nil.
+    /// Returns an allowance for `changedCount` rows, or nil unless quiet runs change about as many at random.
     func allowance(for changedCount: Int) -> RowComparison.Allowance? {
         guard areRandom else { return nil }
         return changedRows.allowance(for: changedCount, among: key.rows.count)
     }
 
-    /// Whether it cannot be predicted which rows a lab without a fault updates.
+    /// Whether quiet runs seem to update rows at random.
     private var areRandom: Bool {
         changedRows.differEachTime || changedRows.keepGrowing || includeUnknownRows
     }
 
-    /// Whether quiet runs have updated rows that this table lacks, because each sandbox gives its rows other keys.
+    /// Whether quiet runs have updated a row with a key unknown to this table.
+    ///
+    /// That happens if each sandbox generates its own keys.
     private var includeUnknownRows: Bool {
         let keysOfTable = key.rows.map { key[$0] }
         return !changedRows.all.isSubset(of: keysOfTable)
@@ -202,14 +200,14 @@ private struct QuietUpdates {
 
 /// The checksums of the rows that have changed in quiet runs.
 private struct RowsChangedInQuietRuns {
-    /// The number of rows that is added to each limit, because an estimate from only a few changed rows is not exact.
+    /// Extra rows for each limit, because an estimate from few rows is inexact.
     private static let slack = 3
 
     /// The different sets of changed rows that the surveys have found, the smallest set first.
     private let changedSets: [Set<UInt32>]
     let all: Set<UInt32>
 
-    /// Collects the changed rows from several surveys of quiet runs, each of which gives one list of checksums.
+    /// Takes one list of changed rows from each survey of a quiet run.
     init(_ checksumLists: [Checksums]) {
         let distinctSets = Set(checksumLists.map { Set($0.values) })
         changedSets = distinctSets.filter { !$0.isEmpty }.sorted { $0.count < $1.count }
@@ -218,20 +216,18 @@ private struct RowsChangedInQuietRuns {
 
     /// Whether quiet runs change different rows each time.
     ///
-    /// If they always changed the same rows, a longer run would only add rows: `{a}`, then `{a, b}`. So the rows differ if
-    /// a set contains a row that the next larger set lacks: `{a}`, then `{b, c}`.
+    /// This is true for the sets `{a}` and `{b, c}`. It is false for `{a}` and `{a, b}`: a longer run may just add rows.
     var differEachTime: Bool {
         zip(changedSets, changedSets.dropFirst()).contains { smaller, larger in !smaller.isSubset(of: larger)
         }
     }
 
-    /// Whether the surveys of quiet runs have found at least three different sets of changed rows.
+    /// Whether there are at least three sets of changed rows, such as `{a}`, `{a, b}` and `{a, b, c}`.
     ///
-    /// An example is `{a}`, `{a, b}` and `{a, b, c}`. Two sets are not a trend, because a boot or a request may always
-    /// change the same further row.
+    /// Two sets are no trend: `b` may be a row that changes at every boot.
     var keepGrowing: Bool { changedSets.count > 2 }
 
-    /// Accepts `changed` rows in a table of `total` rows if random changes can explain them; otherwise returns nil.
+    /// Returns an allowance for `changed` of `total` rows, or nil if quiet runs do not justify that many.
     func allowance(for changed: Int, among total: Int) -> RowComparison.Allowance? {
         guard let limit = limit(among: total), changed <= limit else { return nil }
         return RowComparison.Allowance(changed: changed, limit: limit)
@@ -249,20 +245,20 @@ private struct RowsChangedInQuietRuns {
         return min(estimate, highestLimit)
     }
 
-    /// Estimates how many more of `total` rows a second quiet run would change, after the first has changed some.
+    /// Estimates how many further rows a second quiet run would change.
     ///
-    /// For example, the first run has changed 20 of 100 rows at random, which is one fifth. The second run then changes
-    /// one fifth of the other 80 rows, which is 16. Rows that change in every run are left out of that share.
+    /// If the first run changed 20 of 100 rows at random, the second changes 20% of the other 80, which is 16.
     private func furtherRowsInSecondRun(after changedInFirstRun: Int, among total: Int) -> Int {
+        // Rows that change in every run are not random.
         let changedAtRandom = changedInFirstRun - alwaysChangedCount
         let couldChangeAtRandom = max(1, total - alwaysChangedCount)
         let stillUnchanged = max(0, total - changedInFirstRun)
         return stillUnchanged * changedAtRandom / couldChangeAtRandom
     }
 
-    /// The number of rows that are in each of the sets of changed rows, and so do not change at random.
+    /// The number of rows that change in every quiet run.
     ///
-    /// It is 0 if there is only one set, because one set cannot show which rows always change.
+    /// A single set of changed rows cannot show this, so the result is then 0.
     private var alwaysChangedCount: Int {
         guard changedSets.count > 1 else { return 0 }
         return changedSets.reduce(all) { common, changedSet in common.intersection(changedSet) }.count

@@ -1,5 +1,5 @@
 extension SurveyComparison {
-    /// Says whether one server, database or folder is restored, after the case has damaged or changed it.
+    /// Says whether one damaged or changed server, database or folder is restored.
     package struct Account: Sendable, Equatable {
         /// The possible results, from the worst to the best.
         package enum State: Sendable, CaseIterable { case different, notSeen, declared, back }
@@ -7,9 +7,7 @@ extension SurveyComparison {
         /// The label of the server, the database or the folder.
         package let subject: String
         package let state: State
-        /// The reason for ``state``, in words for the user.
-        ///
-        /// It describes the first finding, or says how the restore was checked, such as `by its files`.
+        /// The reason for ``state``, in words for the user, such as `by its files` for a restored folder.
         package let detail: String
     }
 
@@ -34,7 +32,7 @@ extension SurveyComparison {
         return candidates.filter { subjects.insert($0.subject).inserted }
     }
 
-    /// Whether all differences are changed values of rows, keys or lines, and nothing is gone.
+    /// Whether rows, keys or lines only have other values, and nothing is gone.
     package var hasOnlyOtherValues: Bool {
         guard !differences.isEmpty else { return false }
         return differences.allSatisfy { finding in

@@ -69,7 +69,9 @@ extension SurveyComparison {
         return adviceToAddBaseline(for: finding)
     }
 
-    /// Suggests a `baseline` command for an item that could not be read, and names a dump that was tried and has failed.
+    /// Advises the user to check an unread item with a `baseline` command.
+    ///
+    /// If a dump of the item has failed, the advice first says so.
     private func adviceToAddBaseline(for finding: ItemFinding) -> String {
         let item = finding.item
         let triedDump = failedDump(for: item)
@@ -83,7 +85,7 @@ extension SurveyComparison {
             + "Then the drill no longer notices if that data is old or empty."
     }
 
-    /// Returns the first failed dump that should have checked an item, a folder around it, or a file inside it.
+    /// Returns the first failed dump with a path at, inside or above the item's path.
     private func failedDump(for item: LabSurvey.Item) -> LabSurvey.Unread? {
         for dump in failedDumps where dump.place == item.place {
             for path in dump.paths ?? [] {
@@ -95,11 +97,11 @@ extension SurveyComparison {
         return nil
     }
 
-    /// Returns a template for an entry under `baseline` in the manifest, with which the user can check a finding's item.
+    /// Returns a template for the manifest's `baseline` entry for the finding's item.
     ///
-    /// Such an entry has a command that prints the item's data. The user must fill in that command.
+    /// The user must fill in a command that prints the item's data.
     ///
-    /// - Parameter failedDump: A dump that should have checked the item, if any. The entry then takes its name and folders.
+    /// - Parameter failedDump: The item's failed dump, if any. It supplies the entry's name and folders.
     private static func baselineEntry(for finding: ItemFinding, failedDump: LabSurvey.Unread?) -> String {
         let item = finding.item
         let run = "run: A COMMAND THAT PRINTS ONE RECORD ON EACH LINE"
@@ -142,9 +144,9 @@ extension SurveyComparison.ItemFinding {
         return changedAspects.map { item.label(of: $0) }
     }
 
-    /// The aspects that have changed, with each name only once.
+    /// What has changed in the item, such as its content, without duplicates.
     ///
-    /// If it is known which columns have changed, these columns are listed instead of the rows.
+    /// For updated rows, it lists the changed columns if they are known.
     fileprivate var changedAspects: [Aspect] {
         var aspects: [Aspect] = []
         for change in changes {

@@ -1,10 +1,10 @@
-/// Compares two surveys to find what the lab has lost, and whether each item that a case hit is restored.
+/// Compares two surveys to find what the lab has lost and what is restored.
 ///
-/// An item is "hit" if the fault or the runbook's section has deleted, replaced or overwritten it.
+/// An item is "hit" if the fault or the runbook has deleted, replaced or overwritten it.
 package struct SurveyComparison: Sendable {
     /// The items that differ from the first survey, the most important first.
     package private(set) var differences: [ItemFinding] = []
-    /// The items that the case has deleted, replaced or overwritten, and whose restore the survey could not check.
+    /// The damaged items whose restore could not be checked, such as a file that is too large to read.
     package private(set) var unseen: [ItemFinding] = []
     /// The findings that the case allows with `mayDiffer`.
     package private(set) var declared: [ItemFinding] = []
@@ -12,11 +12,11 @@ package struct SurveyComparison: Sendable {
     package private(set) var tolerated: [ItemFinding] = []
     /// The losses that do not fail the case, because they also happen in a quiet run.
     package private(set) var excused: [ItemFinding] = []
-    /// Notes for the user about changed rows that were accepted, because a healthy lab changes a similar number of rows.
+    /// Notes for the user about accepted changes, such as rows that also change in a quiet run.
     package private(set) var allowances: [String] = []
-    /// Whether the section's own HTTP requests have changed too many cells to be accepted as harmless.
+    /// Whether the runbook's own HTTP requests, such as a `curl`, have changed too many table cells.
     package private(set) var isHarmedByRequests = false
-    /// The ids of the items that differ, and that the case has certainly touched.
+    /// The ids of the items that the case has certainly changed.
     private var touched: Set<String> = []
     /// The ids of the files and folders that the fault has destroyed.
     private(set) var destroyed: Set<String> = []
@@ -28,37 +28,35 @@ package struct SurveyComparison: Sendable {
     private var changedSetting: String?
     /// The items that the survey could not check, but that a command under `baseline` in the manifest checks.
     private(set) var checked: [ItemFinding] = []
-    /// The items that the case has deleted, replaced or overwritten, and that are restored.
+    /// The damaged items that are restored.
     private(set) var back: [LabSurvey.Item] = []
     /// The files that are restored, but have a different modification time.
     private(set) var retimed: [LabSurvey.Item] = []
     /// The ids of the items that change by themselves, and so were compared only in part or not at all.
     package private(set) var churning: [String] = []
-    /// The ids of the items that are too large to be read, so that only their size or number of rows or files was compared.
+    /// The ids of the items that are too large to read, such as a table whose rows were only counted.
     package private(set) var onlyCounted: [String] = []
     /// Descriptions of the things that one of the two surveys could not read.
     package let unread: [String]
     /// How many things of each sort were compared, such as `["table": 3, "row": 500]`.
     package private(set) var compared: [String: Int] = [:]
-    /// The labels of the databases, volumes and folders that the case has damaged, if all of them were empty before.
+    /// The labels of the damaged databases, volumes and folders, if none of them held any data.
     ///
-    /// A restore of empty data proves nothing. If any of them had a row or a file, the list is empty.
+    /// Restoring an empty database proves nothing.
     package private(set) var emptyData: [String] = []
     /// The entries of `mayDiffer` that have allowed something.
     package private(set) var usedDeclarations: Set<String> = []
-    /// The entries of `mayDiffer` that name files of a server, although a dump now checks that server's data.
+    /// The outdated entries of `mayDiffer`, by server label.
     ///
-    /// The key is the server's label.
+    /// Such an entry names a server's data files. It is outdated because a dump now checks that data.
     package private(set) var outdatedDeclarations: [String: [String]] = [:]
     /// The programs that could not be dumped before the fault.
     let failedDumps: [LabSurvey.Unread]
-    /// The labels of the servers that are allowed to lose their data.
-    ///
-    /// For each of these servers, `mayDiffer` names all data files that the case has damaged.
+    /// The labels of the servers that may lose their data, because `mayDiffer` names all their damaged files.
     private var declaredServers: Set<String> = []
     /// The items of the first survey that the second survey could not read, so it is unknown whether they still exist.
     private var unreadable: [LabSurvey.Item] = []
-    /// The ids of the servers and databases that kept their data in an `emptyDir` of a pod that has ended.
+    /// The ids of the servers and databases whose `emptyDir` was deleted with its pod.
     private var ephemeral: Set<String> = []
     private let allowed: Declarations
     private let baselines: Declarations
@@ -103,9 +101,9 @@ package struct SurveyComparison: Sendable {
         changedSetting = kept.changedSetting
     }
 
-    /// Removes two sorts of difference that fail a recovery, but do not fail a change.
+    /// Accepts duplicated rows and new schema versions, because they do not fail `drillctl apply`.
     ///
-    /// Additional copies of old rows are ignored. A new version in a migration tool's table moves to ``tolerated``.
+    /// A new version in a table such as `schema_migrations` moves to ``tolerated``.
     private mutating func acceptRepeatedRowsAndNewSchemaVersions() {
         for index in differences.indices {
             differences[index].changes.removeAll { $0.aspect == .repeats }
@@ -125,12 +123,12 @@ package struct SurveyComparison: Sendable {
         differences = differences.mostTellingFirst
     }
 
-    /// Returns a comparison that accepts the few cells which the section's own HTTP requests have changed.
+    /// Accepts a few changed table cells if the runbook's own HTTP requests explain them.
     ///
-    /// For example, a last step such as `curl https://example.org` may raise a counter in a table. A note names each
-    /// accepted change. If more than ``MaskLimit/few`` cells have changed in this way, none is accepted.
+    /// For example, a `curl` in the runbook may raise a visit counter. The limit is ``MaskLimit/few`` cells. Above it, no
+    /// cell is accepted.
     ///
-    /// - Parameter lenient: A comparison of the same surveys that also ignores what these requests change in a healthy lab.
+    /// - Parameter lenient: The same comparison, but ignoring what those requests change in a healthy lab.
     package func explained(by lenient: SurveyComparison) -> SurveyComparison {
         let unexplainedIDs = Set(lenient.differences.map(\.item.id))
         let explained = differences.filter { !unexplainedIDs.contains($0.item.id) }
@@ -148,10 +146,9 @@ package struct SurveyComparison: Sendable {
         return result
     }
 
-    /// Whether there are differences, and the lab may have caused all of them by itself.
+    /// Whether the lab may have caused every difference by itself; false if there are no differences.
     ///
-    /// One more run without a fault could then show the same differences. That is possible for an item that the fault
-    /// has not visibly touched. It is also possible for rows, because rows can expire or change at random.
+    /// Rows can always expire by themselves. Any other difference may be chance only if the case has not touched the item.
     package var mayBeChance: Bool {
         guard !differences.isEmpty else { return false }
         return differences.allSatisfy { finding in
@@ -165,10 +162,10 @@ package struct SurveyComparison: Sendable {
     /// Whether there is a finding that a quiet run might still explain.
     package var hasFindings: Bool { !differences.isEmpty || !unseen.allSatisfy(\.isMasked) }
 
-    /// Whether waiting may help, because an item that is missing or unread may belong to a service that is still starting.
+    /// Whether a problem may go away after a wait, for example because a service is still starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
 
-    /// Whether every difference may end after a wait, as when a service is still starting.
+    /// Whether every difference may go away after a wait, for example because a service is still starting.
     package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
     /// This comparison without the checks that apply only to manifests with `schema: 4` or later.
@@ -176,7 +173,7 @@ package struct SurveyComparison: Sendable {
         var older = self
         older.differences.removeAll(where: \.isExtra)
         older.unreadable.removeAll(where: \.isExtra)
-        // With an older schema, a renamed data file counts as a difference, and not as an item that could not be checked.
+        // Before `schema: 4`, a renamed data file counts as a difference.
         older.differences += unseen.filter { finding in !finding.item.isExtra && finding.doubt == .renamed }
         older.unseen = []
         older.changedSetting = nil
@@ -192,7 +189,7 @@ package struct SurveyComparison: Sendable {
 // MARK: - The steps of a comparison
 
 extension SurveyComparison {
-    /// Records what the case has destroyed, and whether it has changed something that must be checked with a reboot.
+    /// Records what the case has destroyed, and any reason to test a reboot.
     private mutating func recordEffectsOfCase(on before: LabSurvey, _ impact: Impact) {
         ephemeral = impact.endedWithTheirPods
         destroyed = impact.destroyedIDs
@@ -219,7 +216,7 @@ extension SurveyComparison {
         unseen = unseen.mostTellingFirst
     }
 
-    /// Records the items whose difference is certainly caused by the case, and not by chance.
+    /// Stores in ``touched`` the items that the case has certainly changed.
     private mutating func recordTouchedItems(_ impact: Impact) {
         let surelyHit = differences.map(\.item).filter(impact.isSurelyHit)
         touched = impact.history.afterFault.changedPackageFiles.union(surelyHit.map(\.id))
@@ -232,8 +229,7 @@ extension SurveyComparison {
     /// Looks for each item of the first survey in the second survey, and records the results.
     private mutating func compareItems(of surveys: SurveyPair) {
         let itemsByKind = Dictionary(grouping: surveys.before.items, by: \.kind)
-        // `allCases` lists servers and tables before files. That order is needed, because a missing data file of a server
-        // counts as lost only if a difference was already found in the server's data.
+        // `allCases` lists servers and tables before files. `compareServerFile` needs their results.
         for kind in LabSurvey.Kind.allCases {
             for old in itemsByKind[kind, default: []] {
                 // Caches and backups are compared later, and only by their file names.
@@ -241,8 +237,7 @@ extension SurveyComparison {
                 check(old, in: surveys)
             }
         }
-        // A "managed" item, such as a search index, is one that a program builds from other data. Only that other data is
-        // compared, so the managed item is listed among the items that change by themselves.
+        // A "managed" item, such as a search index, is built from other data. So it counts as changing by itself.
         let managedItems = surveys.before.items.filter { $0.about["managed"] != nil }
         churning += managedItems.map(\.id)
     }
@@ -276,7 +271,7 @@ extension SurveyComparison {
             if !allows(old) { unreadable.append(old) }
             return
         }
-        // The second survey has only counted the files of this folder, so the item may still exist. The folder is reported.
+        // In a very large folder, files are only counted. The file may still exist, so report the folder as unchecked.
         if let folder = surveys.parentThatGrewTooLarge(of: old) {
             let isReported = unseen.contains { $0.item == folder }
             if !isReported { add(ItemFinding(item: folder, doubt: .onlyCounted)) }
@@ -291,10 +286,7 @@ extension SurveyComparison {
         }
     }
 
-    /// Compares a file or a folder in which a server keeps its data.
-    ///
-    /// The survey checks such data by asking the server for it. So a missing file counts as lost only if the server could
-    /// not be asked, or if its data differs.
+    /// Compares one of a server's data files or folders, such as a file in `/var/lib/postgresql`.
     private mutating func compareServerFile(
         _ old: LabSurvey.Item, with new: LabSurvey.Item?, of server: LabSurvey.Item, _ impact: Impact
     ) {
@@ -303,6 +295,7 @@ extension SurveyComparison {
             return
         }
         guard !old.isOutsideDataFolders else { return }
+        // A server may delete its own files. That is no loss if the server still returns the same data.
         let wasServerAsked = impact.last[server.id] != nil
         if !wasServerAsked || hasDifference(inDataOfServer: old.server) {
             add(ItemFinding(item: old, changes: [.gone]))
@@ -313,13 +306,11 @@ extension SurveyComparison {
         differences.contains { $0.item.server == label }
     }
 
-    /// Compares the properties, such as the owner, of a server's file or folder that both surveys contain.
-    ///
-    /// Outside the data folders, this is done only for a single file of a server that has a dump command. That file may
-    /// contain a private key, so its owner and mode must stay the same.
+    /// Checks that a server's file or folder has kept its properties, such as owner and mode.
     private mutating func compareRemainingServerFile(
         _ old: LabSurvey.Item, with new: LabSurvey.Item, of server: LabSurvey.Item
     ) {
+        // A file of a server with a dump command may hold a private key. So it is checked even outside the data folders.
         let mayContainKey = old.kind == .file && server.isDumped
         if old.isOutsideDataFolders, !mayContainKey { return }
         let changesOfQuietRuns = churn.changes[old.id] ?? Churn.Changes()
@@ -341,8 +332,7 @@ extension SurveyComparison {
         }
 
         declared.append(ItemFinding(item: old, changes: changes, rewrite: comparison.rows?.rewrite))
-        // The user has allowed all changes with `mayDiffer`. If they concern only properties such as the mode, the report
-        // must still say whether the content is restored.
+        // If only a property such as the mode has changed, the report must still say whether the content is restored.
         let hasOtherContent = changes.contains { Self.contentAspects.contains($0.aspect) }
         if !hasOtherContent { recordUnchanged(withoutAllowedChanges, impact) }
     }
@@ -361,7 +351,7 @@ extension SurveyComparison {
         if isPartlyIgnored { recordAsChangingByItself(old) }
     }
 
-    /// Returns a comparison that also ignores what the user allows to differ with `mayDiffer`, such as a mode or a column.
+    /// Returns a copy of `comparison` that ignores what `mayDiffer` allows, such as a new file mode.
     ///
     /// - Parameter changes: The changes that `comparison` has found.
     private mutating func ignoringWhatMayDiffer(in comparison: ItemComparison, changes: [ItemChange])
@@ -374,23 +364,22 @@ extension SurveyComparison {
         guard let updatedColumns = result.rows?.rewrite?.columns, allows(.values, of: item) else {
             return result
         }
-        // `mayDiffer` allows other values in this table, so the columns with changed values are ignored. The columns that
-        // identify a row are still compared, so a missing row is still found.
+        // `mayDiffer` allows updates in this table. Key columns such as `id` are still compared, to find deleted rows.
         return result.alsoIgnoring(updatedColumns.map(Aspect.column))
     }
 
-    /// Returns the aspects to look for in `mayDiffer`: each changed aspect of an item, and each of its columns.
+    /// Lists what to look up in `mayDiffer`: each aspect that has changed, such as a file's mode, and all table columns.
     private static func aspectsToLookUp(for changes: [ItemChange], of item: LabSurvey.Item) -> [Aspect] {
         var aspects: [Aspect] = []
         for change in changes {
             aspects.append(change.aspect)
-            // An entry that allows other content in a file also allows other lines.
+            // If a file's content may differ, its lines may differ too.
             if change.aspect == .content { aspects.append(.lines) }
         }
         return aspects + (item.columns ?? []).map(Aspect.column)
     }
 
-    /// Adds a finding for changes that `mayDiffer` does not allow, unless pushes to Git repositories explain them.
+    /// Adds a finding for a changed item, unless Git pushes explain the changes.
     private mutating func recordChanged(_ comparison: ItemComparison, changes: [ItemChange], _ impact: Impact)
     {
         let old = comparison.old
@@ -407,13 +396,11 @@ extension SurveyComparison {
         add(finding)
     }
 
-    /// Whether pushes to Git repositories can explain all changed rows of a table.
+    /// Whether Git pushes explain all changed rows of a table.
     ///
-    /// A Git server such as Gitea has one row for each repository, and updates it at each push. A quiet run shows which
-    /// columns change, but only in the row of the one repository to which the drill's clients push. So one row may differ
-    /// in these columns for each repository that has new commits.
+    /// At each push, Gitea updates the row of that repository. So one row may differ for each repository with new commits.
     ///
-    /// - Parameter inStableColumns: A comparison of the table that ignores the columns which change in quiet runs.
+    /// - Parameter inStableColumns: The comparison of the table without the columns that change in quiet runs.
     private static func isExplainedByPushes(_ inStableColumns: ItemComparison, _ impact: Impact) -> Bool {
         guard inStableColumns.changes.isEmpty else { return false }
         let inAllColumns = ItemComparison(old: inStableColumns.old, new: inStableColumns.new)
@@ -422,12 +409,10 @@ extension SurveyComparison {
     }
 
     /// Records an item in which no difference was found.
-    ///
-    /// Parts that change by themselves were not compared. If they are most of the item, and the case has damaged the item,
-    /// it is unknown whether the item is restored. If the case has not damaged it, the user only gets a note.
     private mutating func recordUnchanged(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
         noteAcceptedRowChanges(of: comparison, impact)
+        // Rows that change by themselves were ignored. If too many were ignored, damage could go unnoticed.
         if let tooManyIgnoredRows = comparison.masked {
             if impact.hasHit(old) { return add(tooManyIgnoredRows, in: old) }
             allowances.append(
@@ -436,7 +421,7 @@ extension SurveyComparison {
         if impact.needsProofOfRestore(comparison) { recordWhetherRestored(comparison, impact) }
     }
 
-    /// Tells the user about rows or lines that have changed or are gone, and were accepted because quiet runs do the same.
+    /// Tells the user which changes of rows or lines were accepted because they also happen in quiet runs.
     private mutating func noteAcceptedRowChanges(of comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
         if let rowsOrLines = comparison.rows ?? comparison.lines {
@@ -446,11 +431,11 @@ extension SurveyComparison {
         if !areAllLinesIgnored, let loss = comparison.goneRows { excuse(loss, of: old, impact) }
     }
 
-    /// Records a damaged item that shows no difference as restored, or adds a finding if too little of it was compared.
+    /// Records a damaged item as restored, unless too little of it could be compared.
     private mutating func recordWhetherRestored(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
         if let doubt = comparison.doubt { return add(ItemFinding(item: old, doubt: doubt)) }
-        // That a folder exists again says nothing about its files, if those are separate items.
+        // A folder may be back without its files, so those files are checked one by one.
         if !old.isFolderOfSeparateItems { back.append(old) }
         if impact.hasLostModificationTime(comparison) { retimed.append(old) }
     }
@@ -461,8 +446,7 @@ extension SurveyComparison {
 extension SurveyComparison {
     /// Records each log, cache and backup that has lost files.
     ///
-    /// Most of these losses only cause a warning. A loss that fails the case, or that the user has allowed with
-    /// `mayDiffer`, is treated like any other finding.
+    /// Most of these losses are only warnings, and go to ``tolerated``.
     private mutating func findLostCachesAndBackups(_ impact: Impact) {
         for loss in impact.lostCachesAndBackups {
             let isOnlyWarning = !loss.failsCase && !allowed.cover(loss.finding.item)
@@ -474,9 +458,9 @@ extension SurveyComparison {
         }
     }
 
-    /// Adds a finding for each changed file of a package.
+    /// Adds a finding for each changed file of an installed package, such as `/usr/bin/psql`.
     ///
-    /// A change does not count if it was made before the fault, or if it also happens in a quiet run.
+    /// Changes from before the fault do not count. Nor do changes that also happen in a quiet run.
     private mutating func findChangedPackageFiles(in after: LabSurvey, _ history: CaseHistory) {
         let changedBeforeFault = history.beforeFault.changedPackageFiles
         for var finding in after.items.flatMap(\.packageFindings) {
@@ -504,10 +488,9 @@ extension SurveyComparison {
         }
     }
 
-    /// Finds the entries of `mayDiffer` that name the files of a server, although a dump can check that server's data.
+    /// Finds the outdated entries of `mayDiffer`.
     ///
-    /// The user may have written such an entry before the server had a dump command. If the entries name all damaged files
-    /// of the server, they still allow the loss of its data.
+    /// An entry for a server's data files is outdated once a dump can check that data.
     private mutating func findOutdatedDeclarations(in before: LabSurvey, _ impact: Impact) {
         let serversCheckedByDump = before.items(.server).filter { $0.isDumped && !allowed.cover($0) }
         for server in serversCheckedByDump {
@@ -516,6 +499,7 @@ extension SurveyComparison {
             guard !entries.isEmpty else { continue }
             outdatedDeclarations[server.label] = entries.sorted()
             usedDeclarations.formUnion(entries)
+            // The entries are outdated, but they still allow the loss.
             let mayLoseItsData = damagedFiles.allSatisfy(allowed.cover)
             if mayLoseItsData { declaredServers.insert(server.label) }
         }
@@ -550,12 +534,11 @@ extension SurveyComparison {
         }
     }
 
-    /// Records an item that could not be checked, because too much of it changes by itself.
-    ///
-    /// If only some columns are affected, and the user has named each of them in `mayDiffer`, the finding is allowed.
+    /// Records an item as unchecked, because too much of it changes by itself.
     private mutating func add(_ masked: Masked, in item: LabSurvey.Item) {
         let finding = ItemFinding(item: item, doubt: .masked(masked))
         let columns = masked.columns.map(Aspect.column)
+        // The user can accept this by naming all the unchecked columns in `mayDiffer`.
         let areColumnsAllowed = !columns.isEmpty && columns.allSatisfy { allows($0, of: item) }
         if areColumnsAllowed {
             declared.append(finding)
@@ -564,9 +547,9 @@ extension SurveyComparison {
         }
     }
 
-    /// Adds a loss to ``excused``, the list of losses that also happen in a lab without a fault.
+    /// Records a loss that also happens in a quiet run, and so does not fail the case.
     ///
-    /// The loss is left out if the case has not damaged the item, or if `mayDiffer` names the item.
+    /// Only damaged items are recorded. Items named in `mayDiffer` are skipped.
     private mutating func excuse(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
         guard impact.hasHit(item), !allows(item) else { return }
         excused.append(ItemFinding(item: item, changes: [loss]))
@@ -578,11 +561,10 @@ extension SurveyComparison {
     private mutating func allows(_ finding: ItemFinding) -> Bool {
         let item = finding.item
         if allows(item) { return true }
-        // A finding without changes says that the content could not be checked, so `mayDiffer` must allow other content.
+        // An empty `changes` means that the content was not checked. Treat that as changed content.
         let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
         if aspects.allSatisfy({ allows($0, of: item) }) { return true }
-        // Of a large table, the survey has counted the rows, but has not read their values. So it is enough that
-        // `mayDiffer` allows other values.
+        // A large table's values were never read. `mayDiffer` can accept that by allowing `.values`.
         let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
         return isLargeTable && allows(.values, of: item)
     }

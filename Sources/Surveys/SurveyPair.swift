@@ -18,7 +18,7 @@ struct SurveyPair {
     let impact: Impact
     /// The names of the machines that only the first survey contains.
     private var stoppedMachines: Set<String> = []
-    /// The digest and the folder of each file that is new in the second survey, except for empty files.
+    /// The contents of the new, non-empty files in the second survey, for recognizing renamed files.
     private var newContents: Set<FileContent> = []
 
     init(before: LabSurvey, after: LabSurvey, impact: Impact) {
@@ -27,30 +27,30 @@ struct SurveyPair {
         self.impact = impact
         let missingMachines = before.items(.machine).filter { impact.last[$0.id] == nil }
         stoppedMachines = Set(missingMachines.map(\.place))
-        // The content of the new files is kept to recognize a renamed file. An empty file cannot be recognized in that way.
+        // A renamed file is recognized by its content. Empty files all look alike, so they are left out.
         let newItems = impact.last.values.filter { impact.first[$0.id] == nil }
         let nonEmptyItems = newItems.filter { $0.facts["size"] != "0" }
         newContents = Set(nonEmptyItems.map(FileContent.init))
     }
 
-    /// Returns the server of the first survey that keeps its data in a file or a folder; nil for any other item.
+    /// Returns the server that owns a data file or folder, such as PostgreSQL for `/var/lib/postgresql`.
+    ///
+    /// It returns nil if the item is not a server's data.
     func serverThatKeepsItsData(in item: LabSurvey.Item) -> LabSurvey.Item? {
         guard item.isRewrittenByProgram, let server = item.server else { return nil }
         return impact.first[server]
     }
 
-    /// Whether the machine, the database or the folder that contained an item is gone.
-    ///
-    /// The report then names only what contained the item. A folder that looks like a cache or a backup is an exception,
-    /// because its loss may cause only a warning. An item in such a folder must be reported on its own.
+    /// Whether an item is gone together with its machine, database or folder, and so needs no finding of its own.
     func isGoneWithItsMachineOrParent(_ item: LabSurvey.Item) -> Bool {
         if item.kind != .machine, stoppedMachines.contains(item.place) { return true }
         guard let parentID = item.parentID else { return false }
         let isParentGone = impact.last[parentID] == nil
+        // A lost cache or backup folder may cause only a warning. So its files still need their own findings.
         return isParentGone && impact.first[parentID]?.looksLikeCacheOrBackup != true
     }
 
-    /// Returns the folder of an item if it has grown so large that the second survey only counts its files.
+    /// Returns an item's folder if that folder has grown too large to list file by file; otherwise nil.
     func parentThatGrewTooLarge(of item: LabSurvey.Item) -> LabSurvey.Item? {
         guard !item.isRewrittenByProgram, let parentID = item.parentID, let parent = impact.last[parentID]
         else {

@@ -34,7 +34,7 @@ package struct SurveyRequest: Encodable, Sendable {
         }
     }
 
-    /// The details that a reader needs about an item that an earlier survey or another reader has found.
+    /// What the readers are told about an item that was already found, such as a server and its port.
     private struct Known: Encodable {
         let place: String
         let kind: LabSurvey.Kind
@@ -65,18 +65,18 @@ package struct SurveyRequest: Encodable, Sendable {
     ///
     /// The survey does not treat the files in them as the user's data.
     package var installed: [String] = []
-    /// The details (``LabSurvey/Item/about``) of each claim, by the claim's name.
+    /// The details of each PersistentVolumeClaim, such as its volume, by claim name.
     package var claims: [String: [String: String]] = [:]
     /// The address of Vault, which is used if no environment variable contains one.
     package var vault: String?
     package var programs: [Program] = []
     /// For each port number, the host names whose certificates are requested from that port.
     package var sites: [String: [String]] = [:]
-    /// Whether to read the further details that are needed to compare the lab before and after a change.
+    /// Whether to read the extra details that `drillctl apply` needs.
     package var isForChange = false
-    /// The paths of the files that Ansible tasks have installed, which count as settings and not as data.
+    /// The paths of the files that Ansible has installed.
     ///
-    /// A very large folder is surveyed only as a count and a list of checksums. These files are left out of both.
+    /// They are settings, not data. So a very large folder's file count and checksums leave them out.
     package var settings: Set<String> = []
     private var servers: [Known] = []
     private var earlier: [Known]?
@@ -92,9 +92,9 @@ package struct SurveyRequest: Encodable, Sendable {
         if let first { earlier = itemsToReadAgain(from: first).map(Known.init) }
     }
 
-    /// Returns the items of the first survey that the readers need in order to read the same things again.
+    /// Picks the items of the first survey that this request must know about.
     ///
-    /// Files and folders are included only if this request reads files, and never from another machine.
+    /// Files and folders are picked only if the request reads files. Those on other machines are skipped.
     private func itemsToReadAgain(from first: LabSurvey) -> [LabSurvey.Item] {
         let readsFiles = !Set(readers).isDisjoint(with: [.folders, .claims, .sqlite, .files, .traces])
         let otherMachines = Set(first.items(.machine).map(\.place)).subtracting([place])
@@ -105,10 +105,10 @@ package struct SurveyRequest: Encodable, Sendable {
         }
     }
 
-    /// Whether every later request is told about an item that is not a file or a folder.
+    /// Whether an item of the first survey, such as a server, must be passed to every later request.
     private static func isNeededByEveryRequest(_ item: LabSurvey.Item) -> Bool {
         let isPortWithTLS = item.certificates != nil
-        // The Secrets of Kubernetes are marked with `isExtra`, and those of Vault are not.
+        // Only Kubernetes Secrets have `isExtra` set, so any other secret is in Vault.
         let isSecretOfVault = item.kind == .secret && !item.isExtra
         return [.server, .claim, .firewall].contains(item.kind) || isPortWithTLS || isSecretOfVault
     }

@@ -2,9 +2,9 @@
 ///
 /// Rows are numbered as in the earlier survey.
 struct TableChanges {
-    /// The earlier survey's cells in the columns that identify a row, such as `id`.
+    /// The old values of the columns that identify a row, such as `id`.
     ///
-    /// These columns were used to find the updated rows again. If no updated row was found, all compared columns are used.
+    /// If no updated row was found, it holds all compared columns.
     let key: Cells
     /// The numbers of the rows whose value has changed, by the name of the column.
     ///
@@ -18,7 +18,7 @@ struct TableChanges {
     init?(from old: LabSurvey.Item, to new: LabSurvey.Item, in columns: [String]) {
         guard var search = KeySearch(from: old, to: new, in: columns) else { return nil }
         search.run()
-        // A changed row that the search has found again by its key was updated. Any other changed row is gone.
+        // A missing row counts as updated if a new row has the same key. Otherwise it is gone.
         let pairs = search.pairs
         key = search.key
         gone = search.missingRows.filter { pairs[$0] == nil }
@@ -29,9 +29,11 @@ struct TableChanges {
         }
     }
 
-    /// Returns the numbers of the rows whose cell in one column was not empty, and has another value now.
+    /// Returns the numbers of the rows whose value in `column` has changed.
     ///
-    /// - Parameter pairs: Maps the number of each changed row in `old` to the number of the same row in `new`.
+    /// Filling an empty cell does not count.
+    ///
+    /// - Parameter pairs: Maps old row numbers to new row numbers.
     private static func updatedRows(
         in column: String, from old: LabSurvey.Item, to new: LabSurvey.Item, pairs: [Int: Int]
     ) -> [Int] {
@@ -47,10 +49,9 @@ struct TableChanges {
     }
 }
 
-/// Searches for a key, which is a set of columns that identify a row even after an update of its other columns.
+/// Searches for a key: the columns that identify a row, such as `id`.
 ///
-/// A table does not have to declare a primary key. So the search takes the columns by which it can find the most
-/// changed rows again in the later survey.
+/// A table may have no primary key. So the best key is the one that pairs the most missing rows with added rows.
 private struct KeySearch {
     /// The number of rows that a table needs before any of its columns may be taken as the key.
     ///
@@ -66,7 +67,7 @@ private struct KeySearch {
     let missingRows: [Int]
     /// The new rows that have no equal row in the old table.
     private let addedRows: [Int]
-    /// The old cells of the best key so far.
+    /// The old table's values in the best key columns so far.
     private(set) var key: Cells
     /// Maps each missing row to the added row that has the same ``key``.
     private(set) var pairs: [Int: Int] = [:]
@@ -90,7 +91,7 @@ private struct KeySearch {
         key = oldCells
     }
 
-    /// Tries as the key each single column, then the first two and three columns, and then all unchanged columns.
+    /// Tries possible keys, and keeps the best one.
     mutating func run() {
         for column in columns { tryKey([column]) }
         for length in 2...3 { tryKey(Array(columns.prefix(length))) }
@@ -99,21 +100,19 @@ private struct KeySearch {
         if areRowsStillMissing, couldAllBeUpdated { tryUnchangedColumnsAsKey() }
     }
 
-    /// Tries as the key all columns that still contain all their old values.
-    ///
-    /// If over 90% of the rows have changed, even a key that is not unique is better than none. Such a key must begin with
-    /// the table's first column.
+    /// Tries the unchanged columns together as the key.
     private mutating func tryUnchangedColumnsAsKey() {
         let changedColumns = old.columns(changedIn: new)
         let unchangedColumns = columns.filter { !changedColumns.contains($0) }
+        // If over 90% of the rows have changed, the key need not be unique. It must then include the first column.
         let haveNearlyAllChanged = 10 * unchangedRowCount < oldRowCount
         let hasFirstColumn = unchangedColumns.first == columns.first
         tryKey(unchangedColumns, mayRepeat: hasFirstColumn && haveNearlyAllChanged)
     }
 
-    /// Makes some columns the new key, if they find more of the missing rows again than the best key so far.
+    /// Takes the named columns as the key if they pair more rows than the current key.
     ///
-    /// - Parameter mayRepeat: Whether to accept columns in which several rows have the same values.
+    /// - Parameter mayRepeat: Whether several rows may have the same key.
     private mutating func tryKey(_ names: [String], mayRepeat: Bool = false) {
         let canFindMoreRows = pairs.count < min(missingRows.count, addedRows.count)
         guard canFindMoreRows, isPlausibleKey(names) else { return }

@@ -4,29 +4,28 @@
 struct Trace: Codable, Sendable, Equatable {
     /// A number that changes when the file is deleted and created again.
     var born: Int
-    /// A number that changes when the file is changed in any way.
+    /// A number that changes with every change of the file.
     ///
-    /// It is nil for a plain folder, which is a folder whose files are separate items of the survey.
+    /// It is nil for a folder if each file in the folder has its own trace.
     var written: Int?
     var size: Int?
     /// The modification time, in nanoseconds since 1970.
     var modified: Int?
     /// Whether a process has the file open for writing.
     var isOpen: Bool?
-    /// The numbers ``born`` and ``written`` of each file in a folder, by the file's name.
+    /// The pair `[born, written]` for each file in a folder, by the file's name.
     ///
-    /// They are recorded for a folder that a program rewrites, such as the data folder of a database. For a cache or a
-    /// backup, only the names are recorded, and the lists of numbers are empty.
+    /// It is recorded if a program rewrites the folder, as a database does. In a cache or a backup, each pair is left empty.
     var files: [String: [Int]]?
     /// The names of the files that a process has open for writing.
     var openFiles: Set<String>?
 
-    /// The names of the files in the folder, and the empty name, which means the traced file or folder itself.
+    /// The names of the files in the folder, plus `""` for the traced path itself.
     var names: Set<String> { Set(files?.keys ?? [:].keys).union([""]) }
 
-    /// The names of the files that were deleted or created again between this trace and a later one.
+    /// The names of the files that were deleted or created again since this trace.
     ///
-    /// The empty name means the traced file or folder itself.
+    /// The name `""` stands for the traced path itself.
     func replaced(by later: Trace) -> Set<String> {
         var names = Set(changedFiles(in: later, isDifferent: Self.isDeletedOrCreatedAgain))
         if isItselfCreatedAgain(in: later) { names.insert("") }
@@ -42,28 +41,27 @@ struct Trace: Codable, Sendable, Equatable {
     }
 
     /// Whether the traced file or folder itself was deleted and created again.
-    ///
-    /// This is never assumed for a folder whose files have their own traces. An overlay file system creates such a folder
-    /// again at the first change in it, so a new ``born`` proves nothing.
     private func isItselfCreatedAgain(in later: Trace) -> Bool {
         let isFolderOfSeparateItems = written == nil
+        // Ignore `born` for such a folder: an overlay file system creates the folder again at the first write in it.
         return !isFolderOfSeparateItems && born != later.born
     }
 
-    /// The names of the files that were changed in any way between this trace and a later one.
+    /// The names of the files that have changed since this trace.
     ///
-    /// For the trace of a single file, the empty name means that file.
+    /// If the trace is of a single file, that file has the name `""`.
     func touched(by later: Trace) -> Set<String> {
         let isSingleFile = files == nil
         if isSingleFile { return written == later.written ? [] : [""] }
         return Set(changedFiles(in: later, isDifferent: !=))
     }
 
-    /// Whether a file has lost more than half of its size, or a folder has lost files and gained none.
+    /// Whether the file or folder has shrunk in a way that suggests damage.
     ///
-    /// A program that deletes one of its own files normally writes another one, so such a loss suggests damage.
+    /// A file must have lost more than half of its size. A folder must have lost files and gained none.
     func isCutDown(in later: Trace) -> Bool {
         let isFolder = files != nil && later.files != nil
+        // A healthy program normally writes a new file when it deletes an old one.
         if isFolder { return later.names.isStrictSubset(of: names) }
         return (later.size ?? 0) < (size ?? 0) / 2
     }

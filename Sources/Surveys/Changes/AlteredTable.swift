@@ -1,4 +1,6 @@
-/// A table that is new or has new columns, so that data from another table may have moved into it.
+/// A table that is new or has new columns.
+///
+/// Data from another table may have moved into it.
 struct GrownTable {
     let table: LabSurvey.Item
     /// The columns that the table did not have before the change.
@@ -44,14 +46,14 @@ struct AlteredTable: Sendable {
         return (new.requiredColumns ?? []).filter { !requiredBefore.contains($0) }
     }
 
-    /// Whether the rows of this table can only be counted, because it is large and the change has altered its columns.
+    /// Whether the rows can only be counted, and not compared.
     ///
-    /// Adding or dropping a column changes the checksum of every row. A small table is then compared cell by cell, but a
-    /// survey records no cells of a large table.
+    /// This happens when a large table gains or loses a column. Every row then has a new checksum, and the survey has no
+    /// checksums of single cells.
     var isOnlyCounted: Bool {
         guard (old.count ?? 0) > 0, new.count != nil, old.columns != new.columns else { return false }
         let areCellsUnknown = old.cells == nil || new.cells == nil
-        // The survey sets this entry if it could give each unchanged row its old checksum again.
+        // `about["rows"]` is set if the survey could still compute the row checksums as they were before the change.
         let hasOldRowChecksums = new.about["rows"] != nil
         return areCellsUnknown && !hasOldRowChecksums
     }
@@ -84,7 +86,7 @@ struct AlteredTable: Sendable {
         if let id = old.columnIDs?[oldIndex], id == new.columnIDs?[newIndex] { return true }
 
         guard let oldValues = old.values(of: oldName), let newValues = new.values(of: newName) else {
-            // The survey has no values of single columns, because the table is too large.
+            // The table is too large for the survey to record each cell, so compare whole rows.
             return oldIndex == newIndex && areAllRowsUnchanged
         }
         if oldValues.values.isEmpty { return oldIndex == newIndex && positionShowsRename(at: newIndex) }
@@ -96,22 +98,21 @@ struct AlteredTable: Sendable {
     /// Whether the checksums of the rows are known, and are the same before and after the change.
     private var areAllRowsUnchanged: Bool { old.rows != nil && old.rows == new.rows }
 
-    /// Whether an added column counts as renamed only because it has the position of a missing column.
+    /// Whether the position of the added column at `index` shows that it is a renamed one.
     ///
-    /// That is not enough at the end of the table. If `(id, fax)` becomes `(id, email)`, the change may have dropped `fax`
-    /// and appended `email`. But `(fax, id)` becomes `(email, id)` by a rename, because `id` still follows.
+    /// It does if an old column follows, as in `(fax, id)` to `(email, id)`. In `(id, fax)` to `(id, email)`, the change may
+    /// have dropped `fax` and appended `email`.
     private func positionShowsRename(at index: Int) -> Bool {
-        // If the server gives ids to columns, they would already have shown a rename.
+        // With column ids, the position is not needed: a renamed column keeps its id.
         guard old.columnIDs == nil, let oldColumns = old.columns, let newColumns = new.columns else {
             return false
         }
         return newColumns[index...].contains { oldColumns.contains($0) }
     }
 
-    /// Whether the other table is a partition of this table, or of the partitioned table that this table belongs to.
+    /// Whether `other` is a partition of this table, or of this table's topmost parent.
     ///
-    /// Rows that move to a partition are not lost, because the app's queries still find them. That is not true for rows
-    /// that move to a separate table, such as an archive.
+    /// The app's queries still find rows in a partition. They do not find rows in a separate table, such as an archive.
     private func isPartition(_ other: LabSurvey.Item) -> Bool {
         let topmostTable = new.partitionOf?.last ?? new.name
         return other.parentID == new.parentID && other.partitionOf?.contains(topmostTable) == true
@@ -133,7 +134,7 @@ struct AlteredTable: Sendable {
         new.cells = cells(followedByThoseOf: partition)
     }
 
-    /// Returns the cells of ``new`` and then those of a partition, or nil if the survey lacks the cells of either.
+    /// Returns this table's cells with the partition's cells appended, or nil if either list is unknown.
     private func cells(followedByThoseOf partition: LabSurvey.Item) -> Checksums? {
         guard let ownCells = new.cells, let partitionCells = partition.cells else { return nil }
         return Checksums(values: ownCells.values + partitionCells.values)

@@ -1,5 +1,5 @@
 extension DataItems {
-    /// Returns the databases, volumes and data folders that a change has touched, or whose service it has touched.
+    /// Returns the databases, volumes and data folders that a change may have affected, directly or through their service.
     package func parts(touchedBy effects: [Effect], in survey: LabSurvey) -> [LabData.Part] {
         let reach = ReachOfChange(changedItems: effects.map(\.item), in: survey)
         return parts.filter(reach.includes)
@@ -12,7 +12,7 @@ private struct ReachOfChange {
 
     /// The ids of the changed items, and of the items that contain them.
     private let ids: Set<String>
-    /// The ids of the database servers with a change that belongs to no single database, such as a new role.
+    /// The ids of the database servers with a server-wide change, such as a new role.
     ///
     /// Such a change affects all databases of the server.
     private let serverIDs: Set<String>
@@ -40,11 +40,10 @@ private struct ReachOfChange {
         likelyDatabases = Set(appsAndUsers + namespaces.map(String.init))
     }
 
-    /// Returns the ids of the servers with a change outside their databases, such as a new role.
-    ///
-    /// A changed item that belongs to no server gives its own id, because it may be a server itself.
+    /// Returns the ids of the database servers with a server-wide change, such as a new role.
     private static func idsOfServers(changedAsAWholeBy items: [Item]) -> Set<String> {
         let itemsOutsideDatabases = items.filter { $0.parentID == nil && $0.kind != .database }
+        // An item without a `server` may be a server itself.
         return Set(itemsOutsideDatabases.map { $0.server ?? $0.id })
     }
 
@@ -56,7 +55,7 @@ private struct ReachOfChange {
         return part.files.contains { includes(file: $0) }
     }
 
-    /// Whether the change has touched a file, its volume or top folder, its service, or the namespace of its claim.
+    /// Whether the change may have affected a file, directly or through its volume, top folder, service or namespace.
     private func includes(file: LabFile) -> Bool {
         if ids.contains(file.item.id) || ids.contains(file.root.id) { return true }
         if !services.isDisjoint(with: file.services) { return true }
@@ -65,21 +64,21 @@ private struct ReachOfChange {
         return namespaces.contains(namespace)
     }
 
-    /// Returns the units and containers that a change has touched, either directly or through a file or a package.
+    /// Returns the systemd units and containers that a change has touched.
     ///
-    /// A service may reload its settings without a restart, and its unit then looks unchanged. So the unit `nginx` also
-    /// counts as touched if a changed item has the word `nginx` in its name, as `/etc/nginx/nginx.conf` does.
+    /// A change to `/etc/nginx/nginx.conf` touches the unit `nginx`, because the path has the word `nginx` in it. The unit
+    /// itself may look unchanged, since it can reload its settings without a restart.
     private static func unitsAndContainers(
         touchedBy items: [Item], withIDs ids: Set<String>, in survey: LabSurvey
     ) -> [Item] {
-        var placesWithWords: Set<String> = []
+        var changedWords: Set<String> = []
         for item in items {
             let words = item.name.split { "/ .".contains($0) }
-            for word in words { placesWithWords.insert("\(item.place) \(word)") }
+            for word in words { changedWords.insert("\(item.place) \(word)") }
         }
         return survey.items.filter { item in
             guard [.unit, .container].contains(item.kind) else { return false }
-            return ids.contains(item.id) || placesWithWords.contains("\(item.place) \(item.shortName)")
+            return ids.contains(item.id) || changedWords.contains("\(item.place) \(item.shortName)")
         }
     }
 }

@@ -18,7 +18,7 @@ struct DesertedPlace {
     }
 }
 
-/// Compares two surveys to find the deserted places of each kind.
+/// Finds the volumes, claims and folders that are no longer used after a change.
 private struct Search {
     private typealias Item = LabSurvey.Item
 
@@ -64,7 +64,7 @@ private struct Search {
         return places
     }
 
-    /// The data folders that still exist, but whose path a settings file has replaced by the path of a new folder.
+    /// The data folders that were left behind, because a settings file now names a new folder instead.
     var folders: [DesertedPlace] {
         var placesByID: [String: DesertedPlace] = [:]
         for setting in before.items(.file) where !data.ids.contains(setting.id) {
@@ -73,7 +73,7 @@ private struct Search {
         return Array(placesByID.values)
     }
 
-    /// Returns a Kubernetes claim as a deserted place if it is gone, or if its last workload has stopped mounting it.
+    /// Returns the claim as a deserted place if it is gone or no longer mounted.
     private func desertedPlace(ofClaim claim: Item) -> DesertedPlace? {
         let files = data.files.filter { $0.claim == claim.name }
         let isUnread = claim.doubt != nil
@@ -82,16 +82,16 @@ private struct Search {
         guard let laterClaim = later[claim.id] else {
             return DesertedPlace(item: claim, change: .gone, files: files)
         }
-        // Any workload counts, because a change may rename one or remove one of several.
+        // It does not matter which workload mounts the claim, because a change may rename or remove workloads.
         let isMountedNow = !laterClaim.list("workloads").isEmpty
         guard !isMountedNow, let oldWorkload = claim.list("workloads").first else { return nil }
         return DesertedPlace(
             item: claim, change: .leftBehind("is no longer mounted by \(oldWorkload)"), files: files)
     }
 
-    /// Returns the data folders whose paths the change has replaced in a settings file.
+    /// Returns the data folders that a settings file no longer names.
     ///
-    /// For example, if the file named `/srv/old` and now names the new folder `/srv/new`, the result is `/srv/old`.
+    /// If the change replaces `/srv/old` in the file with the new folder `/srv/new`, the result is `/srv/old`.
     private func foldersLeftBehind(by setting: Item) -> [DesertedPlace] {
         guard let oldPaths = setting.namedFolders, let newPaths = later[setting.id]?.namedFolders else {
             return []
@@ -108,32 +108,31 @@ private struct Search {
         }
     }
 
-    /// Returns a folder as it was before the change, or nil unless it exists both before and after the change.
+    /// Returns the folder's item from before the change, or nil if either survey lacks the folder.
     private func folderInBothSurveys(_ path: String, on machine: String) -> Item? {
         let label = "\(machine): folder \(path)"
         return presentFolders.contains(label) ? oldFolders[label] : nil
     }
 
-    /// Whether the change has created this folder, and no Ansible task of the change has installed a file in it.
+    /// Whether the folder is new, and Ansible has installed no file in it.
     private func isNewDataFolder(_ path: String, on machine: String) -> Bool {
         let label = "\(machine): folder \(path)"
         guard oldFolders[label] == nil, presentFolders.contains(label) else { return false }
         return !origins.newlyInstalled.contains { $0.isAt(path) }
     }
 
-    /// Returns the data files in `folder` that some service owns.
+    /// Returns the data files in `folder` that belong to a service.
     ///
-    /// `namedPaths` are the folders that the settings file names after the change. If one of them is a subfolder of
-    /// `folder`, it is still in use, so its files are left out.
-    private func filesOfServices(in folder: String, on machine: String, outside namedPaths: Set<String>)
+    /// Files in a subfolder are left out if that subfolder is in `pathsInUse`.
+    private func filesOfServices(in folder: String, on machine: String, outside pathsInUse: Set<String>)
         -> [LabFile]
     {
-        let namedSubfolders = namedPaths.filter { $0.isAt(folder) }
+        let subfoldersInUse = pathsInUse.filter { $0.isAt(folder) }
         return data.files.filter { file in
             guard file.machine == machine, file.path.isAt(folder), !file.services.isEmpty else {
                 return false
             }
-            return !namedSubfolders.contains(where: file.path.isAt)
+            return !subfoldersInUse.contains(where: file.path.isAt)
         }
     }
 }

@@ -1,15 +1,14 @@
 import Basics
 
 extension [Effect] {
-    /// If overwritten values need more `--may-differ` entries than this, the entries are shortened.
+    /// The most `--may-differ` entries for overwritten values that are listed without shortening.
     private static let mostPlainEntries = 3
     /// If at least this many tables have the same prefix, such as `ir_`, one `--may-differ` entry covers them all.
     private static let fewestSimilarTables = 3
 
-    /// The arguments for `--may-differ` with which a user can allow all these losses.
+    /// The arguments for `--may-differ` that allow all these losses.
     ///
-    /// If many values were overwritten, one entry may cover the values of several tables, so that the list stays short.
-    /// Such an entry never allows a row to be deleted.
+    /// Many entries for overwritten values are joined into a few wider ones. These never allow a row to be deleted.
     package var entries: [String] {
         let rewrites = filter(\.isRewrite)
         guard rewrites.flatMap(\.entries).count > Self.mostPlainEntries else {
@@ -21,7 +20,7 @@ extension [Effect] {
 
     /// Returns one `--may-differ` entry for each table with overwritten values.
     ///
-    /// Tables whose names have the same prefix get the same entry, if there are at least ``fewestSimilarTables`` of them.
+    /// Many tables with the same prefix share one entry, such as `ir_*`.
     private static func shortenedEntries(for rewrites: [Effect]) -> [String] {
         let similarTables = Dictionary(grouping: rewrites.map(\.item), by: \.entryForSimilarTables)
         return rewrites.map { rewrite in
@@ -30,7 +29,7 @@ extension [Effect] {
             {
                 return sharedEntry
             }
-            // One entry for all values of the table replaces the entries for several of its columns.
+            // If several columns were overwritten, use one entry for the whole table's values.
             let entryForAllValues = rewrite.item.label(of: .values)
             return rewrite.entries.count == 1 ? rewrite.entries[0] : entryForAllValues
         }
@@ -38,9 +37,9 @@ extension [Effect] {
 }
 
 extension LabSurvey.Item {
-    /// A `--may-differ` entry that allows other values in all tables with this table's prefix.
+    /// A `--may-differ` entry for the values of all tables with this prefix, such as `ir_*` for `ir_model`.
     ///
-    /// For the table `ir_model`, it covers `ir_*`. It is nil if the table's name has no prefix.
+    /// It is nil if the table's name has no prefix.
     fileprivate var entryForSimilarTables: String? {
         guard let prefix = name.prefixMatch(of: /[A-Za-z0-9]+[_.]/) else { return nil }
         var similar = self

@@ -4,11 +4,11 @@ extension Effect {
     /// If the folder of one program has more effects than this, they are joined into one effect.
     private static let mostEffectsOfAProgram = 8
 
-    /// Joins the many effects in the folder of an upgraded program into one, so that they do not hide the other effects.
+    /// Joins the many file changes of a program's upgrade into one effect, to keep the report short.
     ///
-    /// - Parameter data: The data before the change. A folder that contains any of it is not a program's folder.
+    /// - Parameter data: The data before the change. A folder with data in it never counts as a program's folder.
     package static func joiningPrograms(_ effects: [Effect], besides data: DataItems) -> [Effect] {
-        let dataFolders = foldersContaining(data.files)
+        let dataFolders = pathsLeading(to: data.files)
         let effectsByFolder = Dictionary(grouping: effects) { $0.programFolder(outside: dataFolders) }
         let upgrades = effectsByFolder.filter { folder, effectsInFolder in
             folder != nil && looksLikeUpgrade(effectsInFolder)
@@ -18,11 +18,11 @@ extension Effect {
         return others + joined
     }
 
-    /// Returns the paths of the files and of all folders around them, each with its machine, such as `app:/srv/album`.
-    private static func foldersContaining(_ files: [LabFile]) -> Set<String> {
+    /// Returns the path of each file and of every folder above it, in the form `app:/srv/album`.
+    private static func pathsLeading(to files: [LabFile]) -> Set<String> {
         var result: Set<String> = []
         for file in files {
-            for folder in folders(around: file.path) { result.insert("\(file.machine):\(folder)") }
+            for path in prefixes(of: file.path) { result.insert("\(file.machine):\(path)") }
         }
         return result
     }
@@ -32,20 +32,20 @@ extension Effect {
         effectsInFolder.count > mostEffectsOfAProgram && effectsInFolder.contains { $0.kind == .changed }
     }
 
-    /// Returns the outermost folder that contains this effect's file and contains no data, such as `app:/opt/wiki`.
+    /// Guesses the folder of the program that this effect's file belongs to, such as `app:/opt/wiki`.
     ///
-    /// The result is nil if there is no such folder, if the item has no absolute path, or if it is in `/etc`.
+    /// It picks the outermost folder without data. It returns nil if there is none, or if the file is in `/etc`.
     private func programFolder(outside dataFolders: Set<String>) -> String? {
         guard item.kind.isInFolder, item.name.hasPrefix("/"), !item.name.isAt("/etc") else { return nil }
         // The first folder of the path is skipped, because a folder such as /opt contains many programs.
-        let candidates = Self.folders(around: item.name).dropFirst().map { "\(item.place):\($0)" }
+        let candidates = Self.prefixes(of: item.name).dropFirst().map { "\(item.place):\($0)" }
         return candidates.first { !dataFolders.contains($0) }
     }
 
     /// Creates one effect for the innermost folder that contains all the given files.
     private init(joining files: [Effect]) {
         let first = files[0].item
-        let sharedPath = Self.folders(around: first.name).last { folder in
+        let sharedPath = Self.prefixes(of: first.name).last { folder in
             files.allSatisfy { file in file.item.name.isAt(folder) }
         }
         let folder = LabSurvey.Item(.folder, sharedPath ?? "/", in: first.place)
@@ -64,8 +64,8 @@ extension Effect {
         return counts.joined(separator: ", ")
     }
 
-    /// Returns the folders around a path, and then the path itself: `/a/b/c` gives `/a`, `/a/b` and `/a/b/c`.
-    private static func folders(around path: String) -> [String] {
+    /// Returns every prefix of a path: `/a/b/c` gives `/a`, `/a/b` and `/a/b/c`.
+    private static func prefixes(of path: String) -> [String] {
         let names = path.split(separator: "/")
         return names.indices.map { last in "/" + names[...last].joined(separator: "/") }
     }

@@ -31,11 +31,10 @@ extension Effect {
         return Self.kindsWithSafeNames.contains(item.kind) || installed.contains(item.name) || hasDatabaseName
     }
 
-    /// A copy that still names the item, but has no text that could contain a user's path or value.
+    /// A copy of this effect without any text that could show a user's path or value.
     private var withoutPrivateDetails: Effect {
         var safe = self
-        // `what` may end with the item's database in parentheses. A database without a server, such as SQLite, is named
-        // after its file, and that name may be private.
+        // Remove the database name in parentheses. For SQLite it is a file name, which may be private.
         if item.server == nil { safe.what = what.replacing(/(?s) \(.*/, with: "") }
         // These details may quote a path, so a general word such as "changed" replaces them.
         if kind == .notSeen || item.kind.isInFolder || detail.contains(/\/|moved to/) {

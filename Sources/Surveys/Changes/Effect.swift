@@ -10,13 +10,13 @@ package struct Effect: Sendable {
     package var detail: String
     /// The affected item, or the first one if the effect covers several items.
     package let item: LabSurvey.Item
-    /// For a loss, the arguments for `--may-differ` that would allow this loss and as little else as possible.
+    /// The narrowest arguments for `--may-differ` that allow this effect, if it is a loss.
     package var entries: [String] = []
     /// The number of items that the effect covers.
     package internal(set) var count = 1
     /// Whether the effect concerns only one column of a table.
     private(set) var isOfColumn = false
-    /// Whether the effect is that values were overwritten in rows that still exist.
+    /// Whether values were overwritten in rows that still exist.
     package private(set) var isRewrite = false
 
     init(_ kind: Kind, _ item: LabSurvey.Item, _ detail: String = "") {
@@ -77,7 +77,7 @@ package struct Effect: Sendable {
         return result
     }
 
-    /// A key that is equal for the same effect on different files of one folder.
+    /// A grouping key: files share it if they are in the same folder and have the same effect.
     private var keyForJoining: [String] { [item.family, detail, "\(kind)"] }
 
     /// Turns this effect on one file into an effect on the file's folder, such as `12 files deleted`.
@@ -93,10 +93,9 @@ package struct Effect: Sendable {
         return joined
     }
 
-    /// The name that the report shows for the folder of this effect's file, such as `app: folder /srv/album`.
-    ///
-    /// A file whose name has no slash lies directly in its parent item, such as a volume.
+    /// The report's name for the folder of this effect's file, such as `app: folder /srv/album`.
     private var folderTitle: String {
+        // Without a slash, the file is at the top of its parent, such as a volume.
         guard let lastSlash = item.name.lastIndex(of: "/") else { return item.parentID ?? what }
         return "\(item.place): folder \(item.name[..<lastSlash])"
     }
@@ -106,7 +105,7 @@ package struct Effect: Sendable {
         guard let rewrite = finding.rewrite, finding.isOfRecords, let rowCount = finding.item.count else {
             return [Effect(kind, of: finding)]
         }
-        // Some rows were overwritten, and `rewrite` counts them apart from the rows that are gone.
+        // `rewrite.rows` counts only the overwritten rows, and not the deleted ones.
         let overwriting = ItemChange.otherRows(rewrite.rows, of: rowCount, columns: rewrite.columns)
         var overwrittenValues = Effect(kind, of: .init(item: finding.item, changes: [overwriting]))
         overwrittenValues.isRewrite = true
@@ -114,7 +113,7 @@ package struct Effect: Sendable {
             let loss = ItemChange.fewer(had: rowCount, has: rowCount - rewrite.missingRows)
             return [Effect(kind, of: .init(item: finding.item, changes: [loss])), overwrittenValues]
         }
-        // A table that has fewer rows than before must not look as if it was only overwritten.
+        // If the table has shrunk, report the whole finding, so that the loss of rows is not hidden.
         return finding.hasShrunk ? [Effect(kind, of: finding)] : [overwrittenValues]
     }
 
@@ -124,18 +123,18 @@ package struct Effect: Sendable {
         if let doubt = finding.doubt { details.append(doubt.words) }
         self.init(kind, finding.item, details.distinct.prefix(3).joined(separator: ", "))
         entries = Self.entries(allowing: finding)
-        // The report names a dropped column, and not its table. The first `--may-differ` entry is that column's label.
+        // For a dropped column, show the column's label, such as `db: column users.fax`. `entries[0]` is that label.
         if case .lostColumn = finding.changes.first { what = entries[0] }
     }
 
-    /// Returns the arguments for `--may-differ` that allow this finding and as little else as possible.
+    /// Returns the narrowest arguments for `--may-differ` that allow this finding.
     ///
     /// The result is never empty.
     private static func entries(allowing finding: SurveyComparison.ItemFinding) -> [String] {
         let item = finding.item
         // A finding without changes means that the item could not be compared.
         guard !finding.changes.isEmpty else {
-            // The rows of a large table were still counted, so only its values must be allowed to differ.
+            // A large table's rows were counted, but its values were not compared. So the entry names only the values.
             let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
             return [isLargeTable ? item.label(of: .values) : item.label]
         }
@@ -144,7 +143,7 @@ package struct Effect: Sendable {
 
     /// Returns the arguments for `--may-differ` that allow one difference.
     ///
-    /// They name only the affected columns or the affected aspect if that is possible, and otherwise the whole item.
+    /// If possible, they name only a part of the item, such as one column.
     private static func entries(allowing change: ItemChange, of item: LabSurvey.Item) -> [String] {
         switch change {
         case .otherRows(_, _, let columns) where !columns.isEmpty: columns.map { item.label(of: .column($0)) }
@@ -173,7 +172,7 @@ package struct Effect: Sendable {
 
     /// Describes a dropped table or column, such as `dropped with 3 rows`.
     ///
-    /// - Parameter count: The number of rows or values that it had in the lab; nil if that is not known.
+    /// - Parameter count: How many rows the table had in the lab, or how many values the column had; nil if unknown.
     private static func wordsForDrop(of count: Int?, noun: String) -> String {
         guard let count else { return "dropped" }
         if count == 0 { return "dropped, and production may have \(noun)s in it" }
@@ -182,7 +181,7 @@ package struct Effect: Sendable {
 }
 
 extension LabSurvey.Item {
-    /// A shorter form of the label, followed by the item's database or volume in parentheses.
+    /// The item's name in the report, with its database or volume: `office: table invoices (books)`.
     fileprivate var title: String {
         let shortLabel =
             switch kind {

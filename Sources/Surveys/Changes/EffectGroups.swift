@@ -49,14 +49,13 @@ package struct EffectGroups {
     package func noun(for effect: Effect) -> String {
         if effect.isOfColumn { return "column" }
         if effect.item.isPackage { return "package" }
-        // An effect covers several items if the effects on many files were joined.
+        // Only effects on files are joined, so a count above 1 always means files.
         return effect.count > 1 ? "file" : effect.item.kind.rawValue
     }
 
-    /// Counts all tables and the unchanged tables of each database that had tables before the change.
+    /// Counts the tables of each database, and how many of them are unchanged.
     ///
-    /// A table counts as unchanged if both surveys have it, and none of the effects concerns it. The result is sorted by
-    /// the names of the databases.
+    /// New tables are not counted. The result is sorted by database name.
     package func databases(after effects: [Effect]) -> [Database] {
         let unchangedIDs = Set(kept.after.items.map(\.id)).subtracting(effects.map(\.item.id))
         let tables = kept.data.contents.filter(\.isTableOfTheUser)
@@ -75,7 +74,9 @@ package struct EffectGroups {
         return owners[item.id] ?? service(namedInPathOf: item)
     }
 
-    /// Returns the first service of the item's machine whose name is in the item's path, such as `nginx` for `/etc/nginx`.
+    /// Finds a service by its name in the item's path, such as `nginx` in `/etc/nginx`.
+    ///
+    /// Only services on the item's machine count.
     private func service(namedInPathOf item: LabSurvey.Item) -> String? {
         // A port has no path, so the name of the unit that listens on it is used.
         let path = item.kind == .port ? item.about["unit", default: ""] : item.name
@@ -88,18 +89,16 @@ extension LabSurvey.Item {
     /// The beginning of the name of an item that stands for a Debian package.
     static let packagePrefix = "package "
 
-    /// Whether this item is a table of the user's apps.
-    ///
-    /// Two tables are not: the table into which a drill writes its test records, and an empty table `of large objects`.
-    /// The survey lists that table for every PostgreSQL database.
+    /// Whether this item is a table of the user's apps, and not the drill's own table of test records.
     fileprivate var isTableOfTheUser: Bool {
         guard kind == .table, !hasTestRecordsOfDrill else { return false }
+        // The survey adds a table "of large objects" to every PostgreSQL database. It counts only if it has rows.
         return name != "of large objects" || count != 0
     }
 
     fileprivate var isPackage: Bool { kind == .definition && name.hasPrefix(Self.packagePrefix) }
 
-    /// The bare name of a unit's or a container's service, such as `redis` for `redis@cache.service`.
+    /// The short service name of this unit or container, such as `redis` for `redis@cache.service`.
     fileprivate var serviceStem: String { about["project"] ?? Self.stem(of: name[...]) }
 
     fileprivate static func stem(of name: Substring) -> String { String(name.prefix { !"@.".contains($0) }) }

@@ -1,4 +1,6 @@
-/// The tables of one database that have no rows in the lab, so that a migration is not tested on them.
+/// The tables of one database that are empty in the lab.
+///
+/// An empty table cannot show what a migration does to rows.
 package struct EmptyTables {
     /// The label of the database, such as `office: database books`.
     package let database: String
@@ -6,8 +8,8 @@ package struct EmptyTables {
     package let names: [String]
     /// Whether the change may have run a migration on this database.
     ///
-    /// That is so if the change has altered something in the database, or has touched any `.sql` file. Such a file may
-    /// contain a `DELETE` or an `UPDATE`, whose effect cannot be seen in an empty table.
+    /// It is true if the database was altered. Any changed `.sql` file counts too, because a `DELETE` or an `UPDATE`
+    /// leaves no trace in an empty table.
     package let isMigrated: Bool
 
     /// Returns the empty tables of each database, given the effects of a change.
@@ -28,7 +30,7 @@ package struct EmptyTables {
     /// Whether an item is a table of the user's apps that has no rows, and gains none in a quiet run.
     private static func isEmptyTableOfTheUser(_ item: LabSurvey.Item, churn: Churn) -> Bool {
         guard item.kind == .table, item.count == 0, !churn.hasGrown(item) else { return false }
-        // The survey lists a table `of large objects` for every PostgreSQL database.
+        // "of large objects" is no real table. The survey adds it to every PostgreSQL database.
         return !item.hasTestRecordsOfDrill && item.name != "of large objects"
     }
 }

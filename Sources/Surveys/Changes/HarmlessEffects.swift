@@ -28,7 +28,7 @@ package struct HarmlessEffects {
         later = last.itemsByID
     }
 
-    /// The effects as a flat list, before the files of a folder are joined.
+    /// All effects, with a separate one for each file.
     package var each: [Effect] {
         let onTables = kept.tables.flatMap(effects)
         let onOldItems = first.items.filter(isListed).compactMap(effect)
@@ -152,12 +152,13 @@ package struct HarmlessEffects {
         return Effect(.changed, old, phrases.prefix(3).joined(separator: ", ") + more)
     }
 
-    /// Returns the effect for a missing item, or nil if another line of the report already covers it.
+    /// Returns the effect `removed` for a missing item.
     ///
-    /// The result is also nil if the item may be missing only because the later survey could not read it.
+    /// Returns nil if the item is reported elsewhere, or if the survey may have failed to read it.
     private func removal(of old: Item) -> Effect? {
-        // Missing data is reported as a loss, and the volume of a Kubernetes claim is reported as that claim.
+        // Missing data is already reported as a loss.
         let isData = kept.data.ids.contains(old.id)
+        // In Kubernetes, the report lists the removed claim instead of its volume.
         let isVolumeOfClaim = old.claim != nil
         if isData || isVolumeOfClaim { return nil }
         let isReportedAsLost = kept.findings.contains { $0.item.id == old.id }
@@ -176,9 +177,9 @@ package struct HarmlessEffects {
         return Effect(.changed, old, "moved to \(otherMachine)\(Self.destination(of: old, movedTo: new))")
     }
 
-    /// Whether an item has another parent now, although the item itself has not moved.
+    /// Whether an item has stayed in place, although its id has changed.
     ///
-    /// That is so for a table whose database was renamed, and for a file that still has the same absolute path.
+    /// For example, renaming a database changes the ids of its tables. A file with the same absolute path has also stayed.
     private func onlySeemsMoved(_ old: Item, to new: Item) -> Bool {
         guard old.label == new.label else { return false }
         guard let oldParentID = old.parentID else { return true }
@@ -191,7 +192,7 @@ package struct HarmlessEffects {
     private static func destination(of old: Item, movedTo new: Item) -> String {
         let newParent = new.within
         if old.kind == .file {
-            // A file whose name has no slash lies directly in its parent, such as a volume.
+            // A name without a slash, such as `app.ini`, means that the file is at the top of its volume or folder.
             guard let lastSlash = new.name.lastIndex(of: "/") else { return newParent }
             return String(new.name[..<lastSlash])
         }
@@ -205,8 +206,8 @@ package struct HarmlessEffects {
     private var additions: [Effect] {
         let newItems = itemsAddedByTheChange
         let movedIDs = Set(kept.moves.values.map(\.id))
-        // A survey skips a folder such as /etc/nginx while it has only files of Debian packages. When the change adds a
-        // file there, the folder looks new too. So such a folder does not count as new, and its new files are listed.
+        // An old folder can look new. For example, a survey skips /etc/nginx until the change adds a file there.
+        // So the report lists the new files, and not the folder.
         let filesInTopFolders = newItems.filter { $0.kind.isInFolder && $0.isExtra }
         let possiblyOldFolders = Set(filesInTopFolders.compactMap(\.parentID))
         let newIDs = Set(newItems.map(\.id)).subtracting(possiblyOldFolders)
@@ -228,10 +229,11 @@ package struct HarmlessEffects {
         }
     }
 
-    /// Whether a new item is a secret or a file that the lab's clients have written as test data.
+    /// Whether a new secret or file is test data, written by the lab's clients.
     ///
-    /// The clients choose other names in each sandbox, but use the same folders. So the item counts as test data if it is
-    /// in one of `grownFolders`, which also gained items in a quiet run.
+    /// Test data has other names in each sandbox, so it is recognized by its folder.
+    ///
+    /// - Parameter grownFolders: The folders that gained items in a quiet run.
     private static func isTestData(_ item: Item, in grownFolders: Set<String>) -> Bool {
         let isSecretOfServer = item.kind == .secret && item.server != nil
         let isInVolume = item.within.hasPrefix("volume ")
@@ -258,10 +260,9 @@ extension LabSurvey.Item {
 }
 
 extension String {
-    /// For the id of an item, a key that is the same for items in nearby folders.
+    /// This item id, with its path cut to at most two folders; nil if the id does not contain ` in `.
     ///
-    /// The key is the id with at most two folders of its path. For example, `vault: secret kv/app/a/7 in mount kv/`
-    /// becomes `vault: secret kv/app in mount kv/`. It is nil if the id names no parent after the word `in`.
+    /// For example, `vault: secret kv/app/a/7 in mount kv/` becomes `vault: secret kv/app in mount kv/`.
     fileprivate var neighbourhood: String? {
         guard let endOfPath = firstRange(of: " in ")?.lowerBound else { return nil }
         let folders = self[..<endOfPath].split(separator: "/").dropLast()

@@ -46,17 +46,17 @@ struct ItemEdit {
         settings.rows = nil
         settings.position = nil
         settings.facts = old.facts.filter { name, _ in content.facts[name] == nil }
-        // A Kubernetes Secret keeps all its fields here, because they may be settings too.
+        // The fields of a Kubernetes Secret may be settings as well as data, so they are not removed.
         if !old.isKubernetesSecret {
             settings.parts = old.parts.filter { name, _ in content.parts[name] == nil }
         }
         return settings
     }
 
-    /// The differences that get no phrase.
+    /// The differences that the report leaves out.
     ///
-    /// These are differences that also occur in a quiet run, differences in single lines of a file, and the exit of a
-    /// unit that has ended by itself.
+    /// It leaves out anything that also changes in a quiet run, and the single lines of a file. It also leaves out that
+    /// a unit has exited by itself.
     private var ignoredChanges: Churn.Changes {
         var ignored = churn.changes[old.id] ?? Churn.Changes()
         ignored.aspects.insert(.lines)
@@ -64,9 +64,9 @@ struct ItemEdit {
         return ignored
     }
 
-    /// The names that the added and the dropped columns have in the item's `parts`, such as `column fax`.
+    /// The added and the dropped columns, in the form `column fax`.
     ///
-    /// These columns get no phrase, because the report already has a separate effect for each of them.
+    /// The report lists each of them separately, so the line for the table leaves them out.
     private var partsOfAddedOrDroppedColumns: [String] {
         let columns = old.columns(missingFrom: new) + new.columns(missingFrom: old)
         return columns.map { "column \($0)" }
@@ -78,7 +78,7 @@ struct ItemEdit {
 
     /// Returns a short phrase for one difference, such as `edited` or `trigger audit changed`.
     ///
-    /// The result is nil for a part of the item that the report does not show, such as a part that `hidden` names.
+    /// Returns nil if the difference is in a hidden part, such as a dropped column.
     private func phrase(for change: ItemChange, hiding hidden: [String]) -> String? {
         switch change {
         case .otherFact("content", _, _), .otherFact("size", _, _), .otherRows, .fewer, .repeated: "edited"

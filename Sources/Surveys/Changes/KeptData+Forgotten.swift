@@ -19,7 +19,7 @@ extension KeptData {
         return warnings
     }
 
-    /// Returns the paths of the folders that a settings file no longer names, although they still contain data.
+    /// Returns the folders that still hold data, but whose paths were removed from a settings file.
     ///
     /// - Parameter later: The items after the change, by their ids.
     private func forgottenFolders(of setting: LabSurvey.Item, later: [String: LabSurvey.Item]) -> [String] {

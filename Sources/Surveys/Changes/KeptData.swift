@@ -1,27 +1,28 @@
-/// The surveys before and after a change, reduced to the data that the change must keep.
+/// The data that a change must keep, as two surveys for ``SurveyComparison``.
 ///
-/// Settings and programs are left out. In ``after``, each renamed or moved item has its old name, so that it does not
-/// look lost. ``SurveyComparison`` can then compare ``before`` and ``after`` as it does after a recovery.
+/// Both leave out settings and programs. A renamed or moved item keeps its old name, so that it does not look lost.
 package struct KeptData: Sendable {
     private typealias Item = LabSurvey.Item
 
     private(set) var before = LabSurvey()
     private(set) var after = LabSurvey()
-    /// The losses that a comparison of ``before`` and ``after`` would miss, such as a volume that is no longer mounted.
+    /// The losses that ``SurveyComparison`` cannot find by itself, such as a volume that is no longer mounted.
     private(set) var findings: [SurveyComparison.ItemFinding] = []
-    /// Describes a change on a machine that must also be tested after a reboot; nil if there is no such change.
+    /// A reason to test a reboot, such as `db: file /etc/fstab has changed`; nil if only data has changed on the machines.
     let changeOnAMachine: String?
-    /// Describes a setting that the change has edited, so that a reboot must be tested; nil if there is none.
+    /// Names one edited or new setting, such as a ConfigMap; nil if no setting has changed.
     ///
-    /// A running program may keep the old value, so that a mistake shows only at its next start.
+    /// This is a reason to test a reboot, because a program may read the setting only when it starts.
     let changedSetting: String?
     package let data: DataItems
     /// The items that were renamed or moved, by their old ids.
     package let moves: [String: LabSurvey.Item]
     private(set) var tables: [AlteredTable] = []
-    /// The ids of the units that exited by themselves during the change, and that the change did not restart.
+    /// The ids of the systemd units that exited by themselves during the change.
+    ///
+    /// Restarted units are left out.
     let endedUnits: Set<String>
-    /// The checksums of all commits, old and new, of the Git repositories that have gained commits during the change.
+    /// The checksums of all commits in each Git repository that received a push during the change.
     private let commits: Set<UInt32>
 
     /// Reduces the surveys before (`first`) and after (`last`) a change to their data.
@@ -51,11 +52,11 @@ package struct KeptData: Sendable {
         return Set(files.filter(origins.afterTheChange.isSetting).map(\.item.id))
     }
 
-    /// Adds each machine and each item of data to ``before``, and its later version to ``after`` if it has one.
+    /// Fills ``before`` and ``after`` with the machines and the data, such as tables and files.
     ///
     /// - Parameters:
     ///   - first: The survey before the change.
-    ///   - located: Where each item is after the change. The items that it has already reported as lost are skipped.
+    ///   - located: Finds each item after the change, even if it has moved.
     ///   - grownTables: The tables to which columns or rows may have moved.
     private mutating func addMachinesAndData(
         of first: LabSurvey, located: LocatedData, origins: Origins, grownTables: [GrownTable]
@@ -73,10 +74,10 @@ package struct KeptData: Sendable {
         }
     }
 
-    /// Adds services to ``before`` and ``after``, so that the comparison reports those that are missing after a reboot.
+    /// Prepares the check that the services still run after a reboot.
     ///
     /// - Parameters:
-    ///   - changed: The survey after the change. Each service that runs in it must also run after the reboot.
+    ///   - changed: The survey between the change and the reboot. Its services are the expected ones.
     ///   - base: The survey before the change.
     ///   - booted: The survey after the reboot.
     package mutating func addServices(of changed: LabSurvey, base: LabSurvey, booted: LabSurvey, churn: Churn)
@@ -84,19 +85,20 @@ package struct KeptData: Sendable {
         let kinds: Set<LabSurvey.Kind> = [.unit, .timer, .container, .workload, .port, .firewall]
         let unitsMeantToRun = base.runningEnabledUnits.subtracting(changed.unitsThatEnded(since: base))
         for var item in changed.items where kinds.contains(item.kind) {
-            // A service that also fails to start when the healthy lab boots says nothing about the change.
+            // Skip a service that fails to start at boot even without the change.
             guard !churn.boot.late.contains(item.label) else { continue }
             // A unit that the change has stopped, but not disabled, must run again after the reboot.
             let isStoppedButEnabled = item.states == [.startsAtBoot]
             if isStoppedButEnabled, unitsMeantToRun.contains(item.id) { item.states.append(.runs) }
             before.items.append(item)
         }
+        // The comparison reports each service that is in `before` but not in `after`.
         after.items += booted.items.filter { kinds.contains($0.kind) }
     }
 
     /// Returns the new tables and the tables with new columns.
     ///
-    /// A table that is only an old table under another name, or in another database, is left out.
+    /// A renamed or moved table is left out.
     private func tablesWithNewColumns(in last: LabSurvey, since earlier: [String: Item]) -> [GrownTable] {
         let movedIDs = Set(moves.values.map(\.id))
         var grownTables: [GrownTable] = []
@@ -116,9 +118,9 @@ package struct KeptData: Sendable {
         before.items.append(old.onlyContent)
     }
 
-    /// Adds both versions of an item, without the differences that a change is allowed to make.
+    /// Adds the old version of an item to ``before``, and the new one to ``after``.
     ///
-    /// - Parameter grownTables: The other tables to which the columns or rows of a table may have moved.
+    /// Harmless differences, such as new lines in a file, are removed first.
     private mutating func add(_ oldItem: Item, as newItem: Item, origins: Origins, grownTables: [GrownTable])
     {
         var old = oldItem.onlyContent
@@ -128,7 +130,7 @@ package struct KeptData: Sendable {
             addTable(old, as: new, grownTables: grownTables)
             return
         case .file where Self.hasKeptAllLines(old, in: new):
-            // The file has lost nothing. So it gets its old digest and size back, and the comparison finds no difference.
+            // Added lines are no loss. Copying the old digest and size makes the two versions equal.
             new.facts = old.facts
         case .secret:
             old.parts = Self.fieldsToCompare(ofSecret: old, with: new, origins: origins)
@@ -144,7 +146,9 @@ package struct KeptData: Sendable {
         return oldLines.count(missingFrom: newLines) == 0
     }
 
-    /// Returns the fields of a secret that the change may have lost, each with the digest of its old value.
+    /// Selects the old fields of a secret to check for loss.
+    ///
+    /// The result maps their names to their digests.
     private static func fieldsToCompare(ofSecret old: Item, with new: Item, origins: Origins)
         -> [String: String]
     {
@@ -152,7 +156,9 @@ package struct KeptData: Sendable {
             ? fieldsWithLostWords(of: old, in: new, origins: origins) : fieldsNotRenamed(of: old, in: new)
     }
 
-    /// Returns the old fields of a Kubernetes Secret that had a generated word, such as a password, that no field has now.
+    /// Returns the fields of a Kubernetes Secret that have lost a generated word, such as a random password.
+    ///
+    /// A word is not lost if it has only moved to another field.
     private static func fieldsWithLostWords(of old: Item, in new: Item, origins: Origins) -> [String: String]
     {
         let wordsByField = origins.generatedWords(of: old)
@@ -162,7 +168,7 @@ package struct KeptData: Sendable {
         }
     }
 
-    /// Returns the old fields of a secret, except for those whose value now has a new field name.
+    /// Returns the old fields of a secret, without the renamed ones.
     private static func fieldsNotRenamed(of old: Item, in new: Item) -> [String: String] {
         let newFields = new.parts.filter { field, _ in old.parts[field] == nil }
         let digestsOfNewFields = Set(newFields.values)
@@ -192,13 +198,13 @@ package struct KeptData: Sendable {
     private mutating func addForComparingRows(_ table: AlteredTable) {
         var old = table.old
         var new = table.new
-        // A table loses its row count if the change partitions it, because the survey then counts each partition.
+        // A newly partitioned table has no row count, because the survey counts its partitions instead.
         let hasLostRowCount = (old.count ?? 0) > 0 && new.count == nil
         if table.isOnlyCounted || hasLostRowCount {
             findings.append(.init(item: old, doubt: .onlyCounted))
             new.rows = nil
         }
-        // The rows that a Git server has updated after a push are no loss.
+        // A Git server such as Gitea updates commit ids in its tables after a push. Those rows are not compared.
         old.emptyRows(thatFollow: commits, in: new)
         // The comparison skips these columns. A moved column is no loss, and a dropped column gets its own finding.
         old.absentColumns = Set(table.dropped + table.moved.keys)
@@ -221,9 +227,9 @@ package struct KeptData: Sendable {
         }
     }
 
-    /// Returns the name that a table has now, which differs from `oldName` if the change has renamed it.
+    /// Returns the new name of a table, or `oldName` if it was not renamed.
     ///
-    /// - Parameter neighbour: Another table of the same database, from which the id of the table is derived.
+    /// - Parameter neighbour: Any table of the same database. It is needed to build the id.
     private func nameAfterTheChange(ofTable oldName: String, beside neighbour: Item) -> String {
         var table = neighbour
         table.name = oldName

@@ -4,10 +4,10 @@ struct LocatedData {
 
     /// The items after the change, by their ids.
     ///
-    /// The data in a ``DesertedPlace`` is left out, because its service can no longer reach it.
+    /// Unreachable data is left out, such as the files in a volume that is no longer mounted.
     private var later: [String: Item]
     private(set) var moves: Moves
-    /// One finding for each ``DesertedPlace`` of which at most half of the data was found in a new place.
+    /// One finding for each volume or folder that is no longer used, unless most of its data has moved elsewhere.
     private(set) var findings: [SurveyComparison.ItemFinding] = []
     /// The ids of the items that ``findings`` already covers, so that they are not reported twice.
     private(set) var reportedIDs: Set<String> = []
@@ -15,14 +15,14 @@ struct LocatedData {
     /// Looks for each item of `data` in the surveys before (`first`) and after (`last`) a change.
     init(_ data: DataItems, from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
         let deserted = DesertedPlace.all(of: data, from: first, to: last, origins: origins)
-        // A service can no longer reach the data in a place that it has stopped using, so that data counts as missing.
+        // Data counts as missing if its service no longer uses the volume or folder.
         var reachable = last.itemsByID
         for item in data.contents(of: deserted.flatMap(\.files)) { reachable[item.id] = nil }
         later = reachable
 
         let missing = data.contents.filter { reachable[$0.id] == nil && !churn.isPassing($0) }
         moves = Moves(of: missing, among: Self.newItems(in: last, since: first))
-        // A parent such as a database has not moved if it still exists, even if some of its tables have moved.
+        // An item that still exists has not moved. For example, a database stays when some of its tables move.
         moves.remove { oldID in reachable[oldID] != nil }
 
         for place in deserted { reportIfMostlyLost(place, contents: data.contents(of: place.files)) }
@@ -43,12 +43,11 @@ struct LocatedData {
         later[old.id] ?? moves.newItemsByOldID[old.id]?.named(like: old)
     }
 
-    /// Reports one loss for a volume or a folder that is no longer used, unless most of its data has moved elsewhere.
-    ///
-    /// If most data has moved, the comparison of the surveys later reports each item that did not arrive.
+    /// Reports an unused volume or folder as lost, unless most of its data has moved elsewhere.
     private mutating func reportIfMostlyLost(_ place: DesertedPlace, contents: [Item]) {
         let missingRoots = place.files.map(\.root).filter { later[$0.id] == nil }
         if isMostlyKept(contents) {
+            // Any item that did not move is reported later, by `SurveyComparison`.
             treatAsPresent(missingRoots)
         } else {
             findings.append(.init(item: place.item, changes: [place.change]))
@@ -56,26 +55,25 @@ struct LocatedData {
         }
     }
 
-    /// Adds missing volumes or folders to ``later``, so that they are no loss after their files have moved elsewhere.
+    /// Pretends that these volumes or folders still exist, so that they are not reported as lost.
     private mutating func treatAsPresent(_ missingRoots: [Item]) {
         for root in missingRoots {
             let hasMovedItself = moves.newItemsByOldID[root.id] != nil
-            // A folder that the survey records as one item is data itself, so it must still be compared.
+            // If the survey lists no single files for a folder, only the folder itself can show their loss.
             if !hasMovedItself, !root.hasOwnContent { later[root.id] = root }
         }
     }
 
-    /// Whether more than half of the rows, keys and files in these items were found in a new place.
-    ///
-    /// An item of a database server also counts if that server can still be read.
+    /// Whether the change has kept more than half of the rows, keys and files in `contents`.
     private func isMostlyKept(_ contents: [Item]) -> Bool {
         var keptCount = 0
         var totalCount = 0
-        // A database is counted through its tables, and a sequence is only a counter.
+        // Skip databases, because their tables are counted. Skip sequences, because they are only counters.
         for item in contents where ![.database, .sequence].contains(item.kind) {
             let size = item.count ?? 1
             totalCount += size
-            if moves.newItemsByOldID[item.id] != nil || hasReadableServer(item) { keptCount += size }
+            let hasMoved = moves.newItemsByOldID[item.id] != nil
+            if hasMoved || hasReadableServer(item) { keptCount += size }
         }
         return 2 * keptCount > totalCount
     }

@@ -1,6 +1,6 @@
 /// Searches another table for the values of a dropped column.
 ///
-/// The column counts as moved only if a join of the two tables gives each row its old value again.
+/// For example, `users.city` has moved to `addresses` if a join still finds the city of each user.
 struct MovedColumn {
     /// The columns by which a row of one table is matched with a row of another table, as in an SQL `JOIN`.
     private struct Join {
@@ -15,7 +15,7 @@ struct MovedColumn {
     /// The table that has lost the column, as it is after the change.
     private let new: LabSurvey.Item
     private let column: String
-    /// The checksum of each non-empty value of the dropped column, by the number of its row in ``new``.
+    /// The checksums of the dropped values, by row number in ``new``; empty cells are left out.
     private var valuesByRow: [Int: UInt32] = [:]
 
     /// Collects the values of the dropped column, and finds the row of each value in the table after the change.
@@ -35,22 +35,22 @@ struct MovedColumn {
         guard Set(valuesByRow.values).count >= 3 else { return nil }
     }
 
-    /// Returns the number that each row has after the change, by its number before; nil if the cells were not recorded.
+    /// Maps the row numbers in `old` to the row numbers in `new`.
     ///
-    /// A row is recognized by its values in the columns that the table has kept.
+    /// Returns nil if a survey has not recorded the cells.
     private static func pairRows(of old: LabSurvey.Item, with new: LabSurvey.Item) -> [Int: Int]? {
-        // A change may fill empty cells, so a column that had any cannot identify a row.
+        // Rows are matched by the kept columns. A column with empty cells is skipped, since the change may fill them.
         let alwaysFilledColumns = old.columns(sharedWith: new).filter { column in
             old.values(of: column)?.values.count == old.count
         }
         guard let oldKeys = Cells(alwaysFilledColumns, of: old),
             let newKeys = Cells(alwaysFilledColumns, of: new)
         else { return nil }
-        // `pair` takes equal rows from the end. So the old rows are reversed, and equal rows keep their order.
+        // `pair` hands out the last duplicate row first. Reversing the old rows keeps duplicates in their order.
         return oldKeys.pair(oldKeys.rows.reversed(), with: Array(newKeys.rows), of: newKeys)
     }
 
-    /// Whether one of the given new columns of another table now contains the dropped column's values.
+    /// Whether the dropped values have moved to one of `columns`, which are new in the table `other`.
     func isAmong(_ columns: [String], of other: LabSurvey.Item) -> Bool {
         // If the other table has all columns of the old table, it is a spare copy, and the app does not use it.
         let isSpareCopy = old.columns(missingFrom: other).isEmpty
@@ -62,7 +62,7 @@ struct MovedColumn {
         }
     }
 
-    /// Whether some join with another table gives each row its dropped value back, from the given column of that table.
+    /// Whether the dropped values have moved to `otherColumn` of the table `other`.
     private func hasMoved(to otherColumn: String, of other: LabSurvey.Item) -> Bool {
         guard let candidate = Cells([otherColumn], of: other), hasAllValues(candidate) else { return false }
         return joins(with: other).contains { join in findsEachValue(in: candidate, through: join) }
@@ -88,12 +88,12 @@ struct MovedColumn {
         return (singleColumns + [sharedColumns]).compactMap { Cells($0, of: table) }
     }
 
-    /// Whether a join gives each row its dropped value back, from the column `candidate` of the other table.
+    /// Whether the join finds the dropped value of each row in the column `candidate`.
     ///
-    /// For example, `users.city` is dropped, and the user with the id 7 had the city `Oslo`. For a join of `users.id` with
-    /// `addresses.user`, the table `addresses` must then have a row with 7 in `user` and `Oslo` in `candidate`.
+    /// For example, user 7 had `Oslo` in the dropped column `users.city`. The other table then needs a row with 7 in its
+    /// join column and `Oslo` in `candidate`.
     private func findsEachValue(in candidate: Cells, through join: Join) -> Bool {
-        // If the join columns repeat their values in both tables, rows could match by chance.
+        // One side of the join must have unique values. Otherwise rows could match by chance.
         guard join.sourceKey.isKey || join.targetKey.isKey else { return false }
         let keysWithValues = Set(candidate.rows.map { row in [join.targetKey[row], candidate[row]] })
         return valuesByRow.allSatisfy { row, value in keysWithValues.contains([join.sourceKey[row], value]) }

@@ -29,7 +29,7 @@ struct Moves {
         }
         func content(of file: Item) -> [String?]? { file.facts["content"].map { digest in [digest] } }
 
-        // A file can look missing although its path is the same. Its id changes when a container begins to mount its folder.
+        // A file gets a new id when a container begins to mount its folder. Its path still finds it.
         pairFiles(missing, with: new, by: absolutePath)
         pairFiles(missing, with: new, by: contentAndName)
         pairFiles(missing, with: new, by: content)
@@ -58,9 +58,9 @@ struct Moves {
         }
     }
 
-    /// Records the moves of databases, servers and folders, from the moves of the items in them.
+    /// Records that a database, a server or a folder has moved along with its items.
     ///
-    /// For example, a database has moved to the database that now contains its largest moved table.
+    /// If the tables of a database went to different databases, the largest table decides.
     private mutating func findParents(of missing: [Item], among new: [Item]) {
         let addedItemsByID = LabSurvey(items: new).itemsByID
         let largestFirst = missing.sorted { ($0.count ?? 1) > ($1.count ?? 1) }
@@ -98,7 +98,7 @@ struct Moves {
         if old.parentID == new.parentID, let columnIDs = old.columnIDs {
             let isRenamedTable = new.columnIDs?.contains(where: columnIDs.contains) == true
             if isRenamedTable { return 1 }
-            // The new table could still be a copy, but an empty table has no rows that would show this.
+            // An empty table has no rows to compare, so a copy of it cannot be recognized.
             if old.count == 0 { return 0 }
         }
         // An item without a count, such as a secret, is compared as a whole.
@@ -127,9 +127,9 @@ struct Moves {
         return old.name == new.name || hasSameColumns
     }
 
-    /// Counts the old rows that are also in the new table, ignoring the columns that only one of the tables has.
+    /// Counts the old rows that are also in the new table, comparing only the common columns.
     ///
-    /// Returns nil if the survey has not recorded the cells, or unless the new table has most of the old columns.
+    /// Returns nil if half or more of the old columns are gone, or if a survey has not recorded the cells.
     private static func countRowsEqualInCommonColumns(_ old: Item, _ new: Item) -> Int? {
         let commonColumns = old.columns(sharedWith: new)
         let hasMostColumns = 2 * commonColumns.count > (old.columns ?? []).count
@@ -141,9 +141,9 @@ struct Moves {
         return oldRows.shared(with: newRows).values.count
     }
 
-    /// Whether the new item has all content of an old item that has no rows, such as a secret.
+    /// Whether `new` has all the content of `old`, for items without rows, such as secrets.
     private static func hasSameContent(_ old: Item, _ new: Item) -> Bool {
-        // A folder or a file that a program rewrites by itself is compared by one digest of everything in it.
+        // A whole item, such as a database's data folder, has one digest for all its content.
         if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
         if old.isKubernetesSecret { return old.plainWords.isSubset(of: new.plainWords) }
         let digestsOfFields = Set(old.onlyContent.parts.values)
@@ -165,6 +165,6 @@ extension LabSurvey.Item {
     /// The name of the item's database, such as `shop` if `within` is `database shop in container db`.
     fileprivate var databaseName: Substring? { within.split(separator: " ").dropFirst().first }
 
-    /// The digests of the words in all fields of a Kubernetes Secret.
+    /// The digests of the long words, such as passwords, in the decoded values of a Kubernetes Secret.
     var plainWords: Set<String> { Set((words ?? [:]).values.flatMap(\.plain)) }
 }

@@ -4,34 +4,33 @@ package struct Origins: Codable, Sendable {
     package var installed: Set<String> = []
     /// The paths that Ansible tasks have installed during the change, and that are not in ``installed``.
     package var newlyInstalled: Set<String> = []
-    /// The digests of the content that the lab had before the change, and that a repository has too.
+    /// The digests of the files and Secret words, such as tokens, that are also in a repository.
     ///
-    /// Such content is not data, because it can be deployed again. Each digest is that of a whole file, or of one word in a
-    /// Kubernetes Secret.
+    /// They are taken before the change. Such content is not data, because it can be deployed again.
     package var inRepository: Set<String> = []
     /// The folders of the built-in cluster's own programs, such as `/opt/gitops`, which contain none of the user's data.
     package var ofTheBase: [String] = []
     /// The files that the backup jobs wrote before the change, by their machines.
     package var backups: [String: Set<String>] = [:]
-    /// The paths, databases, claims and machines that the faults of the project's drills name.
+    /// The paths, databases, claims and machines that the project's drills break.
     package var drilled = Targets()
     /// The ids of the files that a service creates again at its start if they are missing (see ``RemakeTrial``).
     package var remadeFiles: Set<String>?
 
     package init() {}
 
-    /// A copy in which ``installed`` also has the paths that the change has installed, so that they count as settings.
+    /// A copy in which the ``newlyInstalled`` paths also count as ``installed``.
     package var afterTheChange: Origins {
         var later = self
         later.installed.formUnion(newlyInstalled)
         return later
     }
 
-    /// Whether a file is a setting, which means that a repository or a program can create it again.
+    /// Whether a file is a setting, which a repository or a program can create again.
     ///
-    /// The paths in ``newlyInstalled`` are not considered. So a data file stays data if the change overwrites it.
+    /// A data file stays data if the change overwrites it. That is why ``newlyInstalled`` is ignored.
     func isSetting(_ file: LabFile) -> Bool {
-        // A Git repository is a setting if a task has cloned it. Every clone writes the file HEAD.
+        // A Git repository is a setting if Ansible has cloned it. Its file HEAD is then in `installed`.
         guard file.item.kind != .repository else { return installed.contains("\(file.path)/HEAD") }
         let isOrdinaryFile = file.item.kind == .file && !file.item.isWhole
         guard isOrdinaryFile else { return false }
@@ -61,7 +60,7 @@ extension LabSurvey {
     /// The digests of the contents of all surveyed files.
     package var contentDigests: Set<String> { Set(items(.file).compactMap { $0.facts["content"] }) }
 
-    /// The digests of the words in all surveyed Secrets, both as plain text and in Base64.
+    /// The digests of the long words, such as passwords, in all Secrets, both decoded and in Base64.
     package var wordDigests: Set<String> {
         let fields = items.compactMap(\.words).flatMap(\.values)
         return Set(fields.flatMap { $0.plain.union($0.encoded) })

@@ -16,25 +16,25 @@ extension LabSurvey {
 }
 
 extension LabSurvey.Item {
-    /// Empties the rows of this table that a Git server has updated after a push, so that they are not reported.
+    /// Empties each row in which a push has replaced one commit id with another.
     ///
-    /// That works because a comparison allows any new value in a cell that was empty.
+    /// The row is then not reported as overwritten, because an empty cell may get any value.
     ///
     /// - Parameters:
-    ///   - commits: The checksums of all commits in the repositories that have received a push.
+    ///   - commits: The checksums of all commits in the pushed repositories.
     ///   - later: The same table after the change.
     mutating func emptyRows(thatFollow commits: Set<UInt32>, in later: Self) {
         guard !commits.isEmpty, columns == later.columns, cells != later.cells else { return }
         guard let columnCount = columns?.count, columnCount > 1 else { return }
-        // The first cell identifies a row, so it is used to find the later row, and it is not emptied.
+        // The first cell is the row's id.
         let laterRowsByFirstCell = Dictionary(
             grouping: later.cellsByRow(columnCount: columnCount), by: \.first)
         for row in cellsByRow(columnCount: columnCount) {
             guard let laterRow = laterRowsByFirstCell[row.first]?.last else { continue }
-            let namesAnotherCommit = zip(row, laterRow).contains { old, new in
+            let hasReplacedCommit = zip(row, laterRow).contains { old, new in
                 old != new && commits.contains(old) && commits.contains(new)
             }
-            guard namesAnotherCommit else { continue }
+            guard hasReplacedCommit else { continue }
             for index in row.indices.dropFirst() { cells?.values[index] = Cells.null }
         }
     }

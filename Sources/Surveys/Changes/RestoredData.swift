@@ -1,14 +1,12 @@
-/// The data that was restored from a backup into the lab before a change was applied.
+/// The data that a backup has put into the lab before a change is applied.
 ///
-/// A comparison normally ignores what also changes in a quiet run. But the quiet runs had only the lab's own data, so
-/// they say nothing about the restored data.
+/// Quiet runs show which data changes by itself. They ran without this data, so their results do not apply to it.
 package struct RestoredData: Codable, Sendable {
     /// The ids of the items in which most rows came from the restore.
     let ids: Set<String>
-    /// The names of the items that the restore has added, grouped by ``LabSurvey/Item/family``.
+    /// The names of the items that the restore has added, by their ``LabSurvey/Item/family``, such as their folder.
     ///
-    /// A family is a group of neighbours, such as the files of one folder. It is left out if it has gained at most
-    /// ``MaskLimit/few`` items.
+    /// Only families with more than ``MaskLimit/few`` added items are listed.
     let names: [String: Set<String>]
 
     /// Compares the lab as it was built with the lab after a backup was restored into it.
@@ -19,7 +17,7 @@ package struct RestoredData: Codable, Sendable {
         names = Self.namesInLargeFamilies(of: restored.items.filter { earlier[$0.id] == nil })
     }
 
-    /// Whether more than half of an item's rows are new, and these are more than ``MaskLimit/few``.
+    /// Whether the new rows number more than half of the item's rows, and more than ``MaskLimit/few``.
     ///
     /// - Parameter old: The item before the restore; nil if it did not exist.
     private static func hasMostlyNewRows(_ item: LabSurvey.Item, since old: LabSurvey.Item?) -> Bool {

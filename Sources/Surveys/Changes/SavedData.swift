@@ -14,7 +14,7 @@ package struct SavedData: Codable, Sendable {
         package var longestPause: Double?
         /// The reason why ``longestPause`` is not known.
         package var unreadSchedule: String?
-        /// The labels of the volumes and data folders in which the job has listed a folder.
+        /// The labels of the volumes and data folders that the job has looked into, as `ls` does.
         package var visitedParts: [String]?
         /// The end of the job's output, if the job has failed.
         package var failure: String?
@@ -37,12 +37,13 @@ package struct SavedData: Codable, Sendable {
         package let label: String
         /// The ids of the jobs that save this part, and of the jobs that copy those backups elsewhere.
         package var jobs: [String] = []
-        /// The ids of the files of this part that a job has saved.
+        /// The ids of the files that a job has saved; for a large folder, only a sample.
         ///
-        /// For a large folder, this is only a sample. A database or a server is saved as a whole, so the set then has
-        /// only the id of that database or server.
+        /// For a database or a server, the set has just its own id.
         package var saved: Set<String> = []
-        /// The ids of the files that no job has saved, or the id of the database or the server if no job has saved it.
+        /// The ids of the files that no job has saved.
+        ///
+        /// For an unsaved database or server, the set has just its own id.
         package var unsaved: Set<String> = []
         /// Whether the lab can see if a job saves this database, volume or folder.
         ///
@@ -50,8 +51,8 @@ package struct SavedData: Codable, Sendable {
         package var isWatched = true
         /// The id of the job that probably saves this part, if no job was seen to save it.
         ///
-        /// It is the job that has read more files of the part's database server than any other job. An incremental backup
-        /// is found in this way, because it reads only some of the files.
+        /// The guess is the job that has read the most files of the database server. This finds an incremental backup,
+        /// which reads only some files.
         package var likelyJob: String?
         /// The ids of the ``jobs`` that read the data itself, and not just a backup of it.
         package var savers: [String]?

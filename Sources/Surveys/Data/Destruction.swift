@@ -1,9 +1,7 @@
-/// The data that the fault of one case has destroyed.
-///
-/// It also lists the data that belongs to the same services, but that no drill destroys.
+/// The data that the fault of one case has destroyed, and the untested data of the affected services.
 package struct Destruction: Sendable {
-    /// The files of one database, volume or data folder that no drill destroys.
-    private struct SparedFiles {
+    /// The files of `part` that no drill destroys, so that their restore is never tested.
+    private struct UntestedFiles {
         let part: LabData.Part
         let files: [LabFile]
     }
@@ -14,10 +12,9 @@ package struct Destruction: Sendable {
     ///
     /// Each has lost only some of its files, or the user has allowed it to differ after the recovery.
     package private(set) var partial: [String] = []
-    /// The data whose restore is never tested, by the name of its service.
+    /// The labels or paths of the data that no drill destroys, by the name of its service.
     ///
-    /// A service is listed if this case has destroyed some of its data, while it has other data that no drill destroys. Each
-    /// entry is the label or the path of such other data.
+    /// The restore of such data is never tested. Only the services damaged by this case are listed.
     package private(set) var neverDestroyed: [String: [String]] = [:]
 
     /// Finds the data that one case has destroyed.
@@ -44,16 +41,16 @@ package struct Destruction: Sendable {
             record(part, lostFiles: lostFiles, idsAllowedToDiffer: allowedIDs)
             affectedServices.formUnion(lostFiles.flatMap(\.services))
         }
-        let spared = Self.sparedFiles(
-            in: data, by: Targets(joining: [own, others]), destroyedIDs: destroyedIDs)
-        recordNeverDestroyed(spared, of: affectedServices, in: data)
+        let untested = Self.untestedFiles(
+            in: data, faults: Targets(joining: [own, others]), destroyedIDs: destroyedIDs)
+        recordNeverDestroyed(untested, of: affectedServices, in: data)
     }
 
     /// Returns the files that a database, a volume or a data folder has lost; nil if the fault has not damaged it.
     private static func lostFiles(of part: LabData.Part, fault: Targets, destroyedIDs: Set<String>)
         -> [LabFile]?
     {
-        // The databases of one server share their files. So only the name in the fault shows which one was destroyed.
+        // A database named by the fault counts as lost. Its files cannot show that, as all databases of a server share them.
         if fault.names(part) { return part.files }
         let files = part.files.filter { destroyedIDs.contains($0.item.id) }
         return files.isEmpty ? nil : files
@@ -62,7 +59,7 @@ package struct Destruction: Sendable {
     /// Adds a damaged database, volume or data folder to ``whole`` or to ``partial``.
     private mutating func record(_ part: LabData.Part, lostFiles: [LabFile], idsAllowedToDiffer: Set<String>)
     {
-        // If data may differ after the recovery, the case does not show that all of it is restored.
+        // A part that may differ after the recovery is not proven to be fully restored. So it counts as partial.
         let isAllowedToDiffer = !idsAllowedToDiffer.isDisjoint(with: [part.label] + part.files.map(\.item.id))
         if lostFiles.count == part.files.count, !isAllowedToDiffer {
             whole.append(part.label)
@@ -71,19 +68,19 @@ package struct Destruction: Sendable {
         }
     }
 
-    /// Fills ``neverDestroyed`` with the files of each service that no drill destroys.
+    /// Lists each service's untested files in ``neverDestroyed``.
     private mutating func recordNeverDestroyed(
-        _ spared: [SparedFiles], of services: Set<String>, in data: LabData
+        _ untested: [UntestedFiles], of services: Set<String>, in data: LabData
     ) {
         for service in services {
-            let places = spared.flatMap { Self.places(of: service, among: $0, in: data) }
+            let places = untested.flatMap { Self.places(of: service, among: $0, in: data) }
             if !places.isEmpty { neverDestroyed[service] = places }
         }
     }
 
     /// Returns the paths of the backup files, by their machines.
     ///
-    /// A file counts as a backup if the survey after the backup lists it outside the data folders.
+    /// After the backup has run, each file outside the data folders is taken for a backup.
     private static func backupFiles(in history: CaseHistory) -> [String: Set<String>] {
         var paths: [String: Set<String>] = [:]
         for file in history.afterBackup.items(.file) where file.isExtra {
@@ -92,7 +89,7 @@ package struct Destruction: Sendable {
         return paths
     }
 
-    /// Returns the ids of the items that differ as `mayDiffer` allows, and the ids of their parents and servers.
+    /// Returns the ids of the changed items that `mayDiffer` excuses, and of their parents and servers.
     private static func idsAllowedToDiffer(in comparison: SurveyComparison) -> Set<String> {
         var ids: Set<String> = []
         for item in comparison.declared.map(\.item) {
@@ -103,26 +100,27 @@ package struct Destruction: Sendable {
         return ids
     }
 
-    /// Returns the files that no drill destroys, for each database, volume and data folder.
+    /// Returns the files that no drill destroys, grouped by part.
     ///
     /// - Parameters:
-    ///   - faults: The data that the faults of all cases name.
-    ///   - destroyedIDs: The ids of the items that the present case was seen to destroy.
-    private static func sparedFiles(in data: LabData, by faults: Targets, destroyedIDs: Set<String>)
-        -> [SparedFiles]
+    ///   - faults: The targets of all faults in the project.
+    ///   - destroyedIDs: The ids of the items that this case has destroyed.
+    private static func untestedFiles(in data: LabData, faults: Targets, destroyedIDs: Set<String>)
+        -> [UntestedFiles]
     {
-        func isSpared(_ file: LabFile) -> Bool { !destroyedIDs.contains(file.item.id) && !faults.has(file) }
+        func isUntested(_ file: LabFile) -> Bool { !destroyedIDs.contains(file.item.id) && !faults.has(file) }
         let partsNotNamed = data.parts.filter { !faults.names($0) }
-        return partsNotNamed.map { part in SparedFiles(part: part, files: part.files.filter(isSpared)) }
+        return partsNotNamed.map { part in UntestedFiles(part: part, files: part.files.filter(isUntested)) }
     }
 
-    /// Returns the names under which a report lists the files in `spared` that belong to one service.
-    ///
-    /// If these files are a whole database, volume or data folder, its label is the only name. Otherwise paths are used.
-    private static func places(of service: String, among spared: SparedFiles, in data: LabData) -> [String] {
-        let files = spared.files.filter { $0.services.contains(service) }
-        guard !files.isEmpty else { return [] }
-        if files.count == spared.part.files.count { return [spared.part.label] }
-        return data.paths(around: files).map { file in "\(file.machine): \(file.path)" }
+    /// Returns the untested files of one service as names for a report, such as `app: /srv/uploads`.
+    private static func places(of service: String, among untested: UntestedFiles, in data: LabData)
+        -> [String]
+    {
+        let serviceFiles = untested.files.filter { $0.services.contains(service) }
+        guard !serviceFiles.isEmpty else { return [] }
+        let isWholePart = serviceFiles.count == untested.part.files.count
+        if isWholePart { return [untested.part.label] }
+        return data.paths(around: serviceFiles).map { place in "\(place.machine): \(place.path)" }
     }
 }

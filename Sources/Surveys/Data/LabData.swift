@@ -128,7 +128,7 @@ package struct LabData: Sendable {
             label: "\(root.place): \(name)", files: files, isUnused: isOfUnusedProgram(root, files: files))
     }
 
-    /// Whether a folder and its files look as if they belong to a program that is installed, but that nobody uses.
+    /// Whether a folder seems to belong to an installed but unused program.
     private static func isOfUnusedProgram(_ folder: LabSurvey.Item, files: [LabFile]) -> Bool {
         let isKnownToHaveData = !folder.isExtra
         let isAmongPrograms = ["/opt", "/var/lib", "/var/spool"].contains(where: folder.path.isAt)
@@ -136,14 +136,16 @@ package struct LabData: Sendable {
         return files.allSatisfy { file in file.services.isEmpty && file.item.facts["owner"] == "root:root" }
     }
 
-    /// Guesses the folders that contain the backups, from the files that backup jobs have created.
+    /// Guesses the backup folders of each machine.
     ///
-    /// Both `newFiles` and the result have paths, by their machines. `all` are the files from before the jobs ran.
+    /// - Parameters:
+    ///   - newFiles: The paths that backup jobs have created, by machine.
+    ///   - oldFiles: The files from before the jobs ran.
     private static func backupPlaces(
-        of newFiles: [String: Set<String>], among all: [LabFile]
+        of newFiles: [String: Set<String>], among oldFiles: [LabFile]
     ) -> [String: Set<String>] {
         var places: [String: Set<String>] = [:]
-        for (machine, files) in Dictionary(grouping: all, by: \.machine) {
+        for (machine, files) in Dictionary(grouping: oldFiles, by: \.machine) {
             let topFolders = Set(files.map(\.root.path))
             let filesInUse = files.filter(\.isDatabaseOrOpen)
             let oldPaths = files.flatMap(\.members)
@@ -155,10 +157,10 @@ package struct LabData: Sendable {
         return places
     }
 
-    /// Returns the outermost folder around a backup file that is inside a top folder and contains no file in use.
+    /// Guesses the backup folder of a file, such as `/srv/app/dumps` for `/srv/app/dumps/may/1.sql`.
     ///
-    /// For example, `/srv/app/dumps/may/1.sql` gives `/srv/app/dumps` if `/srv/app` is one of `topFolders`. If even the
-    /// file's own folder does not qualify, the result is the path of the file.
+    /// The search goes upwards. It stops below a top folder, such as `/srv/app`, or below a folder with a file in use.
+    /// If it stops at once, the result is `path`.
     private static func backupPlace(around path: String, topFolders: Set<String>, filesInUse: [LabFile])
         -> String
     {
@@ -171,7 +173,9 @@ package struct LabData: Sendable {
         return place
     }
 
-    /// Returns the fewest files and folders that contain all chosen files, and no other data, backup or setting.
+    /// Shortens a list of files by putting a folder in place of the files in it.
+    ///
+    /// A folder is used only if it has no other data, backup or setting.
     package func paths(around chosen: [LabFile]) -> [LabFile] {
         let chosenIDs = Set(chosen.map(\.item.id))
         let chosenByMachine = Dictionary(grouping: chosen, by: \.machine).sorted { $0.key < $1.key }
@@ -188,7 +192,9 @@ package struct LabData: Sendable {
         return result
     }
 
-    /// Returns the folders of a machine that contain no backup and no content except the chosen files, by their paths.
+    /// Returns the folders that contain only chosen files, by their paths.
+    ///
+    /// A folder with a backup is left out.
     private func folders(on machine: String, containingOnly chosenIDs: Set<String>) -> [String: LabFile] {
         let files = everything.filter { $0.machine == machine }
         let pathsWithOtherContent = pathsWithContent(besides: chosenIDs, among: files, on: machine)
@@ -201,7 +207,9 @@ package struct LabData: Sendable {
         return folders
     }
 
-    /// Returns the paths of a machine's backups, of its files with content that are not chosen, and of the folders above.
+    /// Returns the paths of all backups and of all unchosen files with content.
+    ///
+    /// Their parent folders are included.
     private func pathsWithContent(besides chosenIDs: Set<String>, among files: [LabFile], on machine: String)
         -> Set<String>
     {
@@ -212,10 +220,10 @@ package struct LabData: Sendable {
         return Set(paths).union(paths.flatMap(\.foldersAbove))
     }
 
-    /// Returns the name under which a report lists a database, a volume or a data folder.
+    /// Returns the name of a part in a report, which is normally its label.
     ///
-    /// That is normally the part's label. But a folder such as `/srv/app` may also contain another part, such as the
-    /// files of a database server. If one path then covers just this part, such as `/srv/app/uploads`, that path is used.
+    /// A folder such as `/srv/app` may also contain another part. The name is then a narrower path, such as
+    /// `/srv/app/uploads`, if that one path covers the whole part.
     package func title(of part: Part) -> String {
         guard !neighbours(of: part).isEmpty else { return part.label }
         let ownPaths = paths(around: part.files)
@@ -223,7 +231,7 @@ package struct LabData: Sendable {
         return "\(ownPaths[0].machine): \(ownPaths[0].path)"
     }
 
-    /// Whether a part is a data folder that a database server has left behind, next to the folder that it uses now.
+    /// Whether a part is a database server's abandoned data folder, next to the one in use.
     ///
     /// A package may create such a folder at its first start, before the server is set to use another one.
     package func isLeftOver(_ part: Part) -> Bool {
@@ -236,9 +244,9 @@ package struct LabData: Sendable {
         return neighbours(of: part).contains { $0.server != nil }
     }
 
-    /// Returns the data files that lie inside this part's folder, but belong to a database server or to another top folder.
+    /// Returns the files of other parts inside this part's folder, such as a database server's files in `/srv/app`.
     ///
-    /// The result is empty unless the part is a data folder.
+    /// Only a data folder has neighbours.
     private func neighbours(of part: Part) -> [LabFile] {
         guard let firstFile = part.files.first else { return [] }
         let folder = firstFile.root

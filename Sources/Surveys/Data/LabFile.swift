@@ -3,8 +3,7 @@ package struct LabFile: Sendable {
     package let item: LabSurvey.Item
     /// The volume or the top folder that contains the file.
     ///
-    /// A survey divides the files of a machine into trees, and a top folder is the root of one tree. Examples are
-    /// `/srv/album`, `/etc/nginx`, and a folder that the manifest lists under `data`.
+    /// For `/srv/album/2024/1.jpg`, the top folder is `/srv/album`. Each folder under `data` in the manifest is one too.
     package let root: LabSurvey.Item
     package let machine: String
     package let path: String
@@ -24,7 +23,7 @@ package struct LabFile: Sendable {
 
     /// Whether the item has content that could be lost.
     ///
-    /// A link, an empty file, a cache and a backup have none. Nor does a folder whose files are separate items.
+    /// Links, empty files, caches and backups have none. A folder has none if the survey lists its files one by one.
     var hasContent: Bool {
         guard item.looksLike == nil else { return false }
         if item.isWhole { return item.trace?.files?.isEmpty != true }
@@ -38,9 +37,8 @@ package struct LabFile: Sendable {
     var isData: Bool {
         let isForSSH = "\(path)/".contains("/.ssh/")
         guard hasContent, item.worth != .none, !isForSSH else { return false }
-        // In a database server, a volume or a known data folder, any content is data. The rules below are for other
-        // places.
-        if item.server != nil || !root.isExtra { return true }
+        let isInVolumeOrDataFolder = !root.isExtra
+        if item.server != nil || isInVolumeOrDataFolder { return true }
 
         // The survey records the size of a program, but no digest of its content.
         let isProgram = item.facts["size"] != nil && item.facts["content"] == nil && item.doubt == nil
@@ -49,7 +47,7 @@ package struct LabFile: Sendable {
         return !isProgram && !isLooseSystemFile && !isInSystemFolder
     }
 
-    /// The paths of the files that a job must read to back up this item.
+    /// The paths of the files that a backup of this item must read.
     ///
     /// For a Git repository, only its file `HEAD` is listed.
     package var members: [String] {
@@ -67,9 +65,9 @@ package struct LabFile: Sendable {
         return files
     }
 
-    /// Returns each volume or top folder with the files in it, and then the single-file databases.
+    /// Returns all files, folders and single-file databases, with their `services` still empty.
     private static func withoutServices(in survey: LabSurvey) -> [LabFile] {
-        // Only volumes, top folders and single-file databases have this entry.
+        // Only volumes, top folders such as /srv/album, and SQLite databases have a "machine".
         let outermostItems = survey.items.filter { $0.about["machine"] != nil }
         let roots = outermostItems.filter { $0.kind != .database }
         let databases = outermostItems.filter { $0.kind == .database }
@@ -121,22 +119,21 @@ private struct Owners {
         for claim in survey.items(.claim) { workloadsByClaim[claim.name] = claim.list("workloads") }
     }
 
-    /// Returns the folders or users that units or containers list under `key`, such as the `mounts` of each container.
+    /// Returns one usage for each name in an item's list `key`, such as each folder in a container's `mounts`.
     private static func usages(_ key: String, of items: [LabSurvey.Item]) -> [Usage] {
         items.flatMap { item in
             item.list(key).map { name in Usage(service: item.service, machine: item.place, name: name) }
         }
     }
 
-    /// Returns the names of the services that own a file.
-    ///
-    /// These are the Kubernetes workloads or the containers that mount it. Only if neither applies, they are units.
+    /// Returns the names of the services that own a file, such as `gallery on app`.
     func services(of file: LabFile) -> Set<String> {
         if let claim = file.claim {
             return Set(workloadsByClaim[claim, default: []].map { "\($0) in Kubernetes" })
         }
         let containers = services(withFolderOf: file, among: mounts)
         guard containers.isEmpty else { return containers }
+        // No container mounts the file, so look for systemd units.
         let writingUnits = services(withFolderOf: file, among: writtenFolders)
         return writingUnits.union(units(runningAsOwnerOf: file))
     }
@@ -151,10 +148,9 @@ private struct Owners {
         return owningUsers.map(\.service)
     }
 
-    /// Returns the services that use one of the folders around a file.
+    /// Returns the services whose folder in `folders` contains the file.
     ///
-    /// Only the file's ``LabFile/root`` and the folders inside that root count. For example, a container that mounts all
-    /// of `/var` does not own the files in `/var/lib/shop`.
+    /// A folder above the file's ``LabFile/root`` does not count. So mounting `/var` gives no ownership of `/var/lib/shop`.
     private func services(withFolderOf file: LabFile, among folders: [Usage]) -> Set<String> {
         let matches = folders.filter { folder in
             folder.machine == file.machine && file.path.isAt(folder.name) && folder.name.isAt(file.root.path)

@@ -1,8 +1,8 @@
 /// This extension answers simple questions about the data and the settings in a survey.
 extension LabSurvey {
-    /// Whether each table or keyspace of `servers` that has data in this survey also has some data in `later`.
+    /// Whether every filled table or keyspace of `servers` still has some data in `later`.
     ///
-    /// The result is false if the servers have no data at all in this survey.
+    /// The result is false if none was filled to begin with.
     package func hasData(of servers: [Item], in later: LabSurvey) -> Bool {
         let serverLabels: Set<String?> = Set(servers.map(\.label))
         let laterItems = later.itemsByID
@@ -20,14 +20,16 @@ extension LabSurvey {
             let isService = item.kind.starts
             let isCounter = item.kind == .sequence
             if isService || isCounter || item.hasTestRecordsOfDrill { return false }
-            // Rows or content with other values are no loss, because a running app changes them too.
-            let hasOnlyOtherRows = finding.isOfRecords && !finding.hasShrunk
-            let hasOnlyOtherContent = finding.gravity == .otherContent
-            return !hasOnlyOtherRows && !hasOnlyOtherContent
+            // A changed value in a row or a file is no loss, because a running app changes values too.
+            let hasOnlyChangedRows = finding.isOfRecords && !finding.hasShrunk
+            let hasOnlyChangedContent = finding.gravity == .otherContent
+            return !hasOnlyChangedRows && !hasOnlyChangedContent
         }
     }
 
-    /// The text files below `/etc` that do not come unchanged from a package, by their machines.
+    /// For each machine, the paths of the text files in `/etc`.
+    ///
+    /// A package's unedited files are left out.
     package var settings: [String: [String]] {
         var paths: [String: [String]] = [:]
         for file in items(.file) where file.name.hasPrefix("/etc/") {
@@ -43,9 +45,7 @@ extension LabSurvey {
         return caches.map(\.path)
     }
 
-    /// Returns the paths of the folders and files in which database servers store their data.
-    ///
-    /// The result covers the servers on the given machine, and all servers in Kubernetes.
+    /// Returns the paths where database servers store their data, on `machine` or in Kubernetes.
     package func rewrittenPaths(on machine: String) -> [String] {
         let rewritten = items.filter { item in
             item.isStorageOfServer && [machine, "kubernetes"].contains(item.place)

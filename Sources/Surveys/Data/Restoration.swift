@@ -1,4 +1,6 @@
-/// The data that a section of the runbook has restored, in a trial that ran the section just after a backup.
+/// The data that a section of the runbook has restored.
+///
+/// To find it, a backup is made, and the section runs right after it.
 package struct Restoration: Sendable {
     /// A file, or a folder with all its contents.
     package struct Path: Sendable, Hashable {
@@ -16,14 +18,13 @@ package struct Restoration: Sendable {
     package private(set) var paths: [Path] = []
     /// The Kubernetes volume claims in which the section has replaced files.
     package private(set) var claims: [String] = []
-    /// Whether the section may only have restarted servers, and restored nothing.
+    /// Whether the restore may have been only a restart.
     ///
-    /// This is true if no file outside a database server was restored. The files of a server prove less, because a restart
-    /// changes them too.
+    /// This is true if no file outside a database server was restored. A mere restart changes a server's files too.
     package let mayBeARestart: Bool
     /// Whether the section has replaced the files of replicas, and of no other server.
     package let isOfReplicas: Bool
-    /// The label of the first of ``servers`` that could not be read, with the reason; nil if all were read.
+    /// The first unreadable server's label, followed by the reason; nil if all ``servers`` were read.
     package var unreadServer: String? {
         for server in servers {
             if let reason = server.doubt { return "\(server.label), and \(reason)" }
@@ -34,7 +35,7 @@ package struct Restoration: Sendable {
     /// Finds out what a section has restored and restarted, from the surveys before and after it.
     ///
     /// - Parameters:
-    ///   - backups: The files that the jobs have written, by their machines.
+    ///   - backups: The paths of the backup files on each machine.
     ///   - hasKeptWrites: Whether a server still has what was written after the backup.
     package init(
         from before: LabSurvey, to after: LabSurvey, backups: [String: Set<String>],
@@ -51,15 +52,14 @@ package struct Restoration: Sendable {
         }
         let hasRestoredOtherFiles = !files.putBack.isEmpty
         let hasSignOfRestore = hasRestoredOtherFiles || !replacedServers.isEmpty
-        // A restore may replace only a few files of a server, and then looks like a restart. So if no other sign of a
-        // restore was found, each restarted server counts as restored.
+        // A small restore can look like a restart. So without any sign of a restore, assume that the restarts were restores.
         servers = hasSignOfRestore ? replacedServers : restartedServers
         mayBeARestart = !hasRestoredOtherFiles
         isOfReplicas = !replacedServers.isEmpty && replacedServers.allSatisfy(\.isReplica)
         addPathsAndClaims(of: files, in: before, backups: backups)
     }
 
-    /// Adds the restored files to ``paths``, or their claim to ``claims`` if they are in a Kubernetes volume.
+    /// Fills ``paths`` with the restored files, and ``claims`` with the restored Kubernetes claims.
     private mutating func addPathsAndClaims(
         of files: RestoredFiles, in survey: LabSurvey, backups: [String: Set<String>]
     ) {
@@ -75,21 +75,21 @@ package struct Restoration: Sendable {
             } else {
                 let serverPaths = Self.paths(of: serverFiles, in: root, survey)
                 let otherPaths = Self.widenedPaths(
-                    of: files, in: root, survey, sparing: backups[machine] ?? [])
+                    of: files, in: root, survey, backups: backups[machine] ?? [])
                 paths += Self.outermost(of: serverPaths + otherPaths)
             }
         }
     }
 
-    /// Returns the paths of the restored files in `root`, with a whole folder in place of its files where that is possible.
+    /// Returns the restored paths in `root`, without the files of database servers.
     ///
-    /// The files of database servers are left out. No returned folder contains one of `backups`.
+    /// A mostly restored folder is returned as one path, unless it contains `backups`.
     private static func widenedPaths(
-        of files: RestoredFiles, in root: LabSurvey.Item, _ survey: LabSurvey, sparing backups: Set<String>
+        of files: RestoredFiles, in root: LabSurvey.Item, _ survey: LabSurvey, backups: Set<String>
     ) -> [Path] {
         let restoredPaths = paths(of: files.putBack, in: root, survey)
         let allPaths = paths(of: files.all, in: root, survey)
-        return widen(restoredPaths, below: root.path, among: allPaths, sparing: backups)
+        return widen(restoredPaths, below: root.path, among: allPaths, backups: backups)
     }
 
     /// Returns the paths of those `items` that are inside `root`, which is a volume or a folder such as `/srv/album`.
@@ -107,14 +107,13 @@ package struct Restoration: Sendable {
         }
     }
 
-    /// Returns `folder` in place of the restored files in it if that is possible, and otherwise tries its subfolders.
+    /// Shortens a list of restored files: `/srv/album/1.jpg` and `/srv/album/2.jpg` may become `/srv/album`.
     ///
-    /// The fault of a drafted drill destroys the returned paths. If it destroys a whole folder, the drill also notices the
-    /// files that the restore leaves out.
+    /// A drafted drill destroys the returned paths. Destroying a whole folder reveals any file that the restore misses.
     ///
     /// - Parameter all: All files, whether they were restored or not.
     private static func widen(
-        _ restored: [Path], below folder: String, among all: [Path], sparing backups: Set<String>
+        _ restored: [Path], below folder: String, among all: [Path], backups: Set<String>
     ) -> [Path] {
         // A single restored file is too little to show that the section restores its whole folder.
         guard restored.count > 1 else { return restored }
@@ -126,13 +125,13 @@ package struct Restoration: Sendable {
             path.name.dropFirst(prefix.count).prefix { character in character != "/" }
         }
         return pathsBySubfolder.sorted { $0.key < $1.key }.flatMap { subfolder, paths in
-            widen(paths, below: prefix + subfolder, among: all, sparing: backups)
+            widen(paths, below: prefix + subfolder, among: all, backups: backups)
         }
     }
 
-    /// Whether a whole folder counts as restored, because at least half of its files were restored.
+    /// Whether a folder counts as restored, which needs at least half of its files.
     ///
-    /// A folder that contains backups, or that many programs share, never counts, because a fault must not destroy it.
+    /// A drill will destroy such a folder. So a shared folder like `/srv`, or one with backups, never counts.
     private static func countsAsRestored(
         _ folder: String, restoredCount: Int, among all: [Path], backups: Set<String>
     ) -> Bool {
@@ -156,7 +155,7 @@ package struct Restoration: Sendable {
 
 /// Finds the files that a section has restored, from the surveys before and after the section.
 private struct RestoredFiles {
-    /// The files and the data folders of database servers before the section ran, without caches and backups.
+    /// All data files and data folders before the section ran, without caches and backups.
     let all: [LabSurvey.Item]
     /// The restored files, without the files of database servers.
     let putBack: [LabSurvey.Item]
@@ -189,11 +188,9 @@ private struct RestoredFiles {
     }
 
     /// Whether the section has replaced the data of a database server.
-    ///
-    /// There are two signs. One is that most files of the server have changed, and the writes after the backup are gone.
-    /// The other is that a restored file is inside the server's data folder.
     func hasReplacedData(of server: LabSurvey.Item, hasKeptWrites: (LabSurvey.Item) -> Bool) -> Bool {
         for data in all where data.server == server.label {
+            // A restore undoes the writes made after the backup, and changes most files.
             if !hasKeptWrites(server), data.isMostlyNew(in: laterItems[data.id]) { return true }
             let containsRestoredFile = putBack.contains { file in
                 file.place == data.place && file.path.hasPrefix("\(data.path)/")
@@ -213,11 +210,10 @@ extension Restoration.Path {
 extension LabSurvey.Item {
     fileprivate var isData: Bool { trace?.written != nil && looksLike == nil }
 
-    /// Whether this item belongs to `root`, which is a volume or a folder such as `/srv/album`.
-    ///
-    /// A SQLite database has no parent item, so it belongs to the nearest folder that contains its file.
+    /// Whether this item is in `root`, a volume or a folder such as `/srv/album`.
     fileprivate func isIn(_ root: Self, of survey: LabSurvey) -> Bool {
         guard kind == .database else { return (parentID ?? id) == root.id }
+        // A SQLite database has no `parentID`, so find its folder by its path.
         let enclosingFolders = survey.items.filter { folder in
             folder.about["machine"] == about["machine"] && path.hasPrefix("\(folder.path)/")
         }
@@ -225,9 +221,9 @@ extension LabSurvey.Item {
         return nearestFolder?.id == root.id
     }
 
-    /// Whether a restore has written this item, as opposed to the program that uses the item.
+    /// Whether this item was restored from a backup.
     ///
-    /// `new` is the item after the restore. The backup was made just before that restore.
+    /// This item is the state at the time of the backup, and `new` is the state after the restore.
     fileprivate func isPutBack(as new: Self) -> Bool {
         guard let oldTrace = trace, let newTrace = new.trace else { return false }
         let isRewrittenAllTheTime = isWhole || kind == .database
@@ -235,7 +231,7 @@ extension LabSurvey.Item {
             let wasDeletedAndCreatedAgain = oldTrace.born != newTrace.born
             return wasDeletedAndCreatedAgain
         }
-        // A restore writes the same content again, while a program would write new content.
+        // The backup is fresh, so a restore writes the same content again. An app would write new content.
         let wasWritten = oldTrace.written != newTrace.written
         let hasSameContent = facts["content"] == new.facts["content"] && rows == new.rows
         return wasWritten && hasSameContent

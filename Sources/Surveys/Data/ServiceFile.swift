@@ -2,29 +2,31 @@
 package struct ServiceFile: Encodable, Sendable {
     package let machine: String
     let path: String
-    /// The name under which messages group this file with others, such as `/srv/album` or `claim shop/uploads`.
+    /// The file's top folder or claim, such as `/srv/album` or `claim shop/uploads`.
+    ///
+    /// Messages group files by it.
     let top: String
     let services: Set<String>
     /// Whether the services must be able to write to this path.
     ///
-    /// That is true for a folder, a database, and a file that a process has open for writing. Any other file, such as a
-    /// key, may become read-only without harm.
+    /// This is true for folders, databases, and files open for writing. Other files, such as keys, may be read-only.
     let isWritten: Bool
 
-    /// Returns a lab's data files, the folders that directly contain them, and the empty folders outside `/etc`.
+    /// Returns a lab's data files and data folders.
     ///
-    /// - Parameter installed: The files that Ansible tasks have installed. They are settings and programs, and not data.
+    /// - Parameter installed: The paths of the files that Ansible has installed. They do not count as data.
     package static func all(in survey: LabSurvey, besides installed: Set<String>) -> [ServiceFile] {
         let files = LabFile.all(in: survey)
         func isData(_ file: LabFile) -> Bool { file.isData && !installed.contains(file.path) }
         let foldersWithData = Set(files.filter(isData).map(\.parentLocation))
         let foldersWithAnything = Set(files.map(\.parentLocation))
 
-        /// Whether a folder directly contains data, or is empty and outside `/etc`, so that it may be meant for data.
+        /// Whether a folder holds data files, or may get some later.
         func isDataFolder(_ folder: LabFile) -> Bool {
             let isCacheOrBackup = folder.item.looksLike != nil
             guard folder.isFolder, !isCacheOrBackup else { return false }
             if foldersWithData.contains(folder.ownLocation) { return true }
+            // An empty folder may be meant for data, unless it is in /etc.
             let isEmpty = !foldersWithAnything.contains(folder.ownLocation) && !folder.hasContent
             return isEmpty && !folder.path.isAt("/etc")
         }

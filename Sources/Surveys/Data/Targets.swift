@@ -2,9 +2,9 @@
 package struct Targets: Codable, Sendable {
     /// The absolute paths, by their machines; the empty key means any machine.
     package var paths: [String: Set<String>] = [:]
-    /// The names of databases, by their machines; the empty key means any machine.
+    /// The names of the databases on each machine; the empty key means any machine.
     ///
-    /// A server without named databases is listed by its program, such as `redis`.
+    /// Redis has no named databases, so such a server is listed as `redis`.
     package var databases: [String: Set<String>] = [:]
     package var claims: Set<String> = []
     /// The machines that are destroyed as a whole.
@@ -56,7 +56,7 @@ package struct Targets: Codable, Sendable {
         "etc", "home", "media", "mnt", "opt", "srv", "usr", "var",
     ]
 
-    /// Whether these targets include a file, through its machine, its Kubernetes claim, its path or a folder around it.
+    /// Whether a file is a target, or lies in a targeted folder, claim or machine.
     package func has(_ file: LabFile) -> Bool {
         if machines.contains(file.machine) { return true }
         if let claim = file.claim, claims.contains(claim) { return true }
@@ -70,11 +70,10 @@ package struct Targets: Codable, Sendable {
             || databases[Self.anyMachine, default: []].contains(name)
     }
 
-    /// Whether ``databases`` has the name of this part's database.
-    ///
-    /// A server without named databases is looked up by the first word of its name, which is its program, such as `redis`.
+    /// Whether the database of `part` is listed in ``databases``.
     func names(_ part: LabData.Part) -> Bool {
         guard let server = part.server else { return false }
+        // A server without named databases is listed by its program, such as "redis".
         let program = server.name.prefix { $0 != " " }.lowercased()
         return has(database: part.database ?? program, on: server.place)
     }

@@ -41,7 +41,7 @@ extension LabSurvey {
         return primaryCount == 1 ? group.filter(\.isReplica) : []
     }
 
-    /// The ids of all copies of each replicated server or database, by the id of any one copy.
+    /// Maps the id of a replicated server or database to the ids of all its copies.
     ///
     /// For a primary `a` with the replica `b`, it is `[a: [a, b], b: [a, b]]`.
     package var copies: [String: Set<String>] {
@@ -57,9 +57,9 @@ extension LabSurvey {
         return copiesByID
     }
 
-    /// Returns a finding for each replica that has become a primary, while another server is a primary too.
+    /// Returns a finding for each replica that has become a second primary.
     ///
-    /// After a failover, the old primary must not come back as a primary, because both servers would accept writes.
+    /// This happens if the old primary comes back after a failover. Both servers then accept writes.
     func secondPrimaries(in later: LabSurvey) -> [SurveyComparison.ItemFinding] {
         items(.server).compactMap { replica in
             guard let group = replica.about["standbyOf"] else { return nil }
@@ -77,9 +77,9 @@ extension LabSurvey {
         items(.server).filter { $0.about["primaryOf"] == group }
     }
 
-    /// Returns the machine to which a folder has moved; nil if it has not moved.
+    /// Returns the new machine of a folder; nil if the folder has not moved.
     ///
-    /// A service must have moved from `machine` to that machine, and all files of the folder must have arrived there.
+    /// A folder has moved if all its files have followed a service to another machine.
     package func newHome(of folder: String, on machine: String, in later: LabSurvey) -> String? {
         guard let oldContents = namedContents(of: folder, on: machine) else { return nil }
         let earlier = itemsByID
@@ -93,9 +93,9 @@ extension LabSurvey {
         }
     }
 
-    /// Returns the name and the digest of each file with content in a folder, so that they can be recognized elsewhere.
+    /// Returns the names and digests of a folder's files, to recognize them after a move.
     ///
-    /// The result is nil if there is no such file, or if one of them has no digest. A move cannot be proved then.
+    /// Files without content are skipped. The result is nil if no file is left, or if a digest is missing.
     private func namedContents(of folder: String, on machine: String) -> Set<NamedContent>? {
         let files = LabFile.all(in: self).filter { file in
             file.hasContent && file.machine == machine && file.path.isAt(folder)

@@ -27,7 +27,7 @@ package struct Protection {
         return groupFindings + certificateFindings
     }
 
-    /// Checks the replication and the WAL archive of one primary and its replicas, which were `oldServers` before.
+    /// Checks the replication and the WAL archive of one group, which is a primary with its replicas.
     private func findings(ofGroup name: String, oldServers: [LabSurvey.Item]) -> [Finding] {
         let oldIDs = Set(oldServers.map(\.id))
         let survivingServers = after.items(.server).filter { oldIDs.contains($0.id) }
@@ -39,7 +39,7 @@ package struct Protection {
             ]
         }
         let newServers = presentServers(ofGroup: name, survivingServers: survivingServers)
-        // Another finding already reports a server that is gone, or that cannot be read for another reason.
+        // Missing and unreadable servers are reported elsewhere.
         guard !newServers.isEmpty, unreadServers.isEmpty else { return [] }
 
         let primaries = newServers.filter { !$0.isReplica }
@@ -48,11 +48,10 @@ package struct Protection {
             + subscriptionFindings(from: oldServers, to: primaries)
     }
 
-    /// Returns the servers that are now in a replication group, or in a group to which one of its servers has changed.
-    ///
-    /// A PostgreSQL server changes its group when it is set up again from a dump, because it gets a new system identifier.
+    /// Returns the servers of the group `name` in the later survey.
     private func presentServers(ofGroup name: String, survivingServers: [LabSurvey.Item]) -> [LabSurvey.Item]
     {
+        // The group may have a new name: PostgreSQL gets a new system identifier when it is rebuilt from a dump.
         let groupNames = Set(survivingServers.compactMap(\.replicationGroup) + [name])
         return after.items(.server).filter { server in
             guard let group = server.replicationGroup else { return false }
@@ -81,7 +80,9 @@ package struct Protection {
         return [replicationFinding(primary ?? firstServer, "has lost a replica \(counts)")]
     }
 
-    /// Returns how many replicas must follow: as many as before, minus one for each server whose machine may stay off.
+    /// Returns how many replicas must still follow the primary.
+    ///
+    /// Each server on a `retired` machine lowers the number by one.
     private func requiredReplicaCount(of oldServers: [LabSurvey.Item]) -> Int {
         let retiredCount = oldServers.count { retired.contains($0.place) }
         return oldServers.count(where: \.follows) - retiredCount
@@ -138,9 +139,9 @@ package struct Protection {
         }
     }
 
-    /// Checks that a port still serves an acceptable certificate for each host name that had a valid one before.
+    /// Returns the first problem with a port's certificates; nil if there is none.
     ///
-    /// Returns the first problem, or nil if there is none.
+    /// A certificate is checked only if it was valid on `oldPort`.
     private func certificateLapse(from oldPort: LabSurvey.Item, to newPort: LabSurvey.Item) -> Lapse? {
         let program = oldPort.about["program"].map { "of \($0) " } ?? ""
         let oldCertificates = (oldPort.certificates ?? [:]).sorted { $0.key < $1.key }

@@ -2,7 +2,7 @@ import Basics
 
 /// The TLS certificate that a port has sent to a client, as `tls.py` reports it.
 struct ServedCertificate: Codable, Sendable, Equatable {
-    /// The certificate's alternative names; if it has none, `CN=` followed by its common name.
+    /// The certificate's alternative names, such as `shop.example.org`, or else its common name, such as `CN=shop`.
     var names: [String]
     /// Whether the certificate is valid at the present time.
     var isCurrent = true
@@ -10,14 +10,14 @@ struct ServedCertificate: Codable, Sendable, Equatable {
     var isTrusted = true
     var signsItself = false
 
-    /// Returns the reason why a client would refuse this certificate, although it has accepted `earlier`.
+    /// Returns why clients would refuse this certificate in place of `earlier`; nil if they would accept it.
     ///
-    /// The text continues the words "a certificate that". It is nil if the client would accept this certificate too.
+    /// The text completes a message: "serves a certificate that …".
     func flaw(after earlier: Self) -> String? {
         guard isCurrent else { return "has expired, or is not valid yet" }
         let lostNames = earlier.names.filter { !covers($0) }
         guard lostNames.isEmpty else { return "is no longer for \(lostNames.inWords)" }
-        // A client that has accepted a self-signed certificate does not need the signature of an authority.
+        // If the earlier certificate was self-signed, clients do not care who signs this one.
         guard !earlier.signsItself else { return nil }
         if signsItself { return "no authority has signed" }
         if earlier.isTrusted, !isTrusted { return "its own machine no longer trusts" }

@@ -4,12 +4,14 @@
 package struct SetUpChange: Sendable {
     /// The files of settings whose content has changed, each as `MACHINE: PATH`.
     package let editedSettings: [String]
-    /// The server that was the primary, if one of its replicas is a primary now.
+    /// The old primary after a failover; nil if no replica has become a primary.
     package let replacedPrimary: LabSurvey.Item?
     private let hasNewSettings: Bool
     private let hasOtherLogins: Bool
 
-    /// Compares two surveys, and ignores the files that also change or appear in a quiet run (`churn`).
+    /// Compares two surveys.
+    ///
+    /// - Parameter churn: What the lab changes by itself. Those files are ignored.
     package init(from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn()) {
         let earlier = before.itemsByID
         let settingsFiles = after.items(.file).filter(Self.isSettingsFile)
@@ -35,7 +37,7 @@ package struct SetUpChange: Sendable {
         return file.isConfiguration && !isCacheOrBackup && !isRewrittenByProgram && !identifiesMachine
     }
 
-    /// Returns the first server that was a primary, and of whose replicas one is a primary now; nil if there is none.
+    /// Returns the first old primary whose replica is now a primary; nil if there is none.
     private static func findReplacedPrimary(from before: LabSurvey, to after: LabSurvey) -> LabSurvey.Item? {
         let newPrimaries = after.items(.server).filter { $0.about["primaryOf"] != nil }
         let newPrimaryIDs = Set(newPrimaries.map(\.id))
