@@ -40,7 +40,7 @@ struct CheckResult {
 struct JudgedCase {
     let record: CaseRecord
     let surveys: [SurveyCheck]
-    /// The effects of the change; nil for a recovery, and if the lab was not surveyed.
+    /// The effects of the change; nil if the case applied no change or took no survey.
     let summary: ChangeSummary?
 
     init(_ record: CaseRecord) {
@@ -54,27 +54,25 @@ struct JudgedCase {
 
     var isChange: Bool { record.change != nil }
 
-    /// Whether checks other than the health checks and the ledger can fail the case.
+    /// Whether the newer checks, such as the reboot check, can fail the case.
     ///
-    /// It is false only for an applied change whose manifest has `schema: 3` or lower.
+    /// It is false only for an applied change with `schema: 3` or lower in its manifest.
     var isEnforced: Bool { record.change?.isEnforced ?? true }
 
     var hasDifferences: Bool { surveys.contains { !$0.counted.differences.isEmpty } }
 
-    /// The objections from the survey that is taken after the scheduled jobs or the reboot.
-    ///
-    /// They do not include the objections from the survey right after the recovery or the change.
+    /// The objections from the later survey, which follows the scheduled jobs or the reboot.
     var laterObjections: [Objection] { surveys.dropFirst().flatMap(\.objections) }
 
-    /// Whether the reboot is blamed for an objection from the survey that follows the scheduled jobs and the reboot.
+    /// Whether the reboot is blamed for one of ``laterObjections``.
     ///
-    /// The reboot is not blamed if a scheduled job was seen to cause the damage.
+    /// It is not blamed if a scheduled job was seen to cause the damage.
     func isDueToBoot(_ objection: Objection) -> Bool {
         let hasRebooted = record.rebooted != nil
         guard hasRebooted, destructiveJobs.isEmpty else { return false }
-        // After a change, the reboot is blamed only for failures, and not for what makes the case unproven.
+        // After a change, the reboot is blamed only for failures.
         if isChange { return objection.result == .failed }
-        // In a drill, the reboot is blamed for everything except items that the survey was not able to compare.
+        // `.notSeen` means that the survey could not compare an item. A drill does not blame the reboot for that.
         return objection.cause != .notSeen
     }
 }

@@ -7,7 +7,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package struct Wait: Codable, Sendable, Equatable {
         /// The start and the end of the wait, in seconds since the start of the case.
         let span: ClosedRange<Double>
-        /// An estimate of how many more seconds the case would have had to wait for success.
+        /// The estimated seconds by which the wait was too short.
         ///
         /// If the host was busy or paused for at least this long during the wait, the runbook is not blamed.
         let lacking: Double
@@ -24,9 +24,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package internal(set) var result: Verdict.Result
     package var cause: Verdict.Cause
     package var explanation: Explanation
-    /// The number of facts in ``explanation`` that the verdict's `survey` part repeats.
-    ///
-    /// It is nil unless the explanation lists findings of the survey.
+    /// How many facts in ``explanation`` are findings of the survey; nil if it is not a list of such findings.
     var listedFacts: Int?
     /// A version of the explanation that quotes no output of the lab.
     ///

@@ -8,16 +8,15 @@ import Surveys
 /// The choice depends only on the case's record. The cache, other cases and the host affect how long the quiet
 /// run takes, but not which run is chosen.
 package struct QuietRunNeed: Sendable {
-    /// The index in ``SurveyRecord/readings`` of the survey whose differences no quiet run has explained yet.
+    /// The survey that needs the quiet run, as an index into ``SurveyRecord/readings``.
     package let reading: Int
-    /// The simplest plan of a quiet run that the case has not tried yet.
+    /// The plan of the quiet run to look up in the cache: the simplest plan not tried yet.
     ///
-    /// A run of this plan may be taken from the cache. The value is nil if the case has tried every plan. Then ``goal``
-    /// must run again in a new sandbox.
+    /// It is nil once the case has tried every plan. Then ``goal`` must run again in a new sandbox.
     package let next: QuietRun.Plan?
-    /// The plan to run in a new sandbox if the cache does not have the quiet run that is needed.
+    /// The plan to run in a new sandbox if no cached quiet run can be used.
     ///
-    /// The run is checked at several points (``QuietRun/Plan/stages``), and stops early once the differences are explained.
+    /// The run stops early once it has explained the differences.
     package let goal: QuietRun.Plan
 
     /// Finds the next quiet run; nil if every difference is explained, or if no further quiet run can change the result.
@@ -34,7 +33,7 @@ package struct QuietRunNeed: Sendable {
             }
             // No quiet run is left for this survey. If it still has a difference, that decides the result.
             guard compared.counted.differences.isEmpty else { return nil }
-            // Its other findings can only make the case unproven, so a later survey may still fail the case.
+            // The remaining findings only make the case unproven. Go on, because a later survey may still fail it.
             isAlreadyUnproven = true
         }
         return nil
@@ -54,7 +53,7 @@ private struct ComparedReading {
     private let rules: RecoveryRules
     private let index: Int
     private let reading: SurveyRecord.Reading
-    /// The comparison with all findings, including those that only a manifest with `schema: 4` is judged by.
+    /// All findings of the comparison, whatever the manifest's `schema` is.
     let all: SurveyComparison
     /// The findings by which this case is judged.
     ///
@@ -99,7 +98,7 @@ private struct ComparedReading {
         let nextPlan = (plainPlan.stages + casePlan.stages).first { !usedPlans.contains($0) }
         let wantsFreshRun = needsFreshRun(after: usedRuns.filter { $0.plan == casePlan })
         guard reading.quietRuns.last?.doubt == nil, nextPlan != nil || wantsFreshRun else { return nil }
-        // A run of `casePlan` gives results only for its own stages. Any other plan needs a run of `plainPlan`.
+        // One run also gives the results of its shorter `stages`. So the goal must have `nextPlan` among its stages.
         if let nextPlan, !casePlan.stages.contains(nextPlan) {
             return QuietRunNeed(reading: index, next: nextPlan, goal: plainPlan)
         }
@@ -108,7 +107,7 @@ private struct ComparedReading {
 
     /// The plan that is closest to the case itself, with the same backup, requests, restart and length.
     private var planLikeTheCase: QuietRun.Plan {
-        // After a change, the scheduled jobs, which include the backups, run before the second survey (index 1).
+        // In a change, the backup jobs run between the first survey (index 0) and the second.
         let followsJobsOfChange = record.change != nil && index > 0
         return QuietRun.Plan(
             takesBackup: record.backedUp != nil || followsJobsOfChange,
@@ -126,10 +125,10 @@ private struct ComparedReading {
         rules.areEnforced && counted.mayBeChance && !areEnough(earlierRuns)
     }
 
-    /// Whether these quiet runs of one plan are as many as a case may get.
+    /// Whether the case has had enough quiet runs of one plan.
     ///
-    /// A drill gets two, whether or not the first came from the cache, so that the cache does not affect its verdict.
-    /// For a change, one run that is not from the cache is enough too, because a person is waiting for the verdict.
+    /// Two runs are enough. A cached run counts too, so that the cache does not affect a drill's verdict.
+    /// A change may stop after one uncached run, because a person is waiting for the verdict.
     private func areEnough(_ runs: [QuietRun]) -> Bool {
         let isChange = record.change != nil
         let hasUncachedRun = runs.contains { $0.isFresh == true }

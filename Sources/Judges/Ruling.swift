@@ -27,13 +27,13 @@ package enum Ruling {
             return verdict
         }
         decide(&verdict, by: gravest)
-        // A recovery time would suggest that the lab was recovered. Keep it only if the recovery was just too slow.
+        // A recovery time would suggest that the lab was recovered. So only a case that was merely too slow keeps it.
         let wasOnlyTooSlow = objectionsOfChecks.gravest?.cause == .budget
         if !wasOnlyTooSlow { verdict.recoverySeconds = nil }
         return verdict
     }
 
-    /// Returns the objections that remain once an interruption and the problems of the host are taken into account.
+    /// Returns the final objections, after allowing for an interrupted run or a busy host.
     private static func remainingObjections(
         among objections: [Objection], of record: CaseRecord, filling verdict: inout Verdict
     ) -> [Objection] {
@@ -120,10 +120,9 @@ package enum Ruling {
         return withheld(objections, of: judged, filling: &verdict)
     }
 
-    /// If the case does not pass because of its survey, adds a note about the first failure that has another cause.
+    /// Adds a note about a second failure, such as lost writes, if the survey decides the result.
     ///
-    /// There can be two failures, because a case goes on after its survey has found a difference. At that time, a quiet
-    /// run may still show that the difference is harmless.
+    /// Both can occur because a case does not stop at a difference in its survey. A quiet run may still explain it.
     private static func noteSecondFailure(among objections: [Objection], in verdict: inout Verdict) {
         guard objections.gravest?.cause == .survey else { return }
         let otherFailure = objections.first { $0.result == .failed && $0.cause != .survey }
@@ -172,7 +171,7 @@ package enum Ruling {
         let differences = judged.surveys.first?.all.differences ?? []
         let areServersAsBefore = !differences.contains { $0.item.kind == .server }
         let hasFewerRowsOrFiles = differences.contains(where: \.hasShrunk)
-        // A server that is down cannot explain the loss of an item that belongs to no server, such as a volume.
+        // Some items, such as volumes, belong to no server. Their loss is real even if a server is down.
         let hasLossOutsideServers = differences.contains { $0.isCertain && $0.item.server == nil }
         return (areServersAsBefore && hasFewerRowsOrFiles) || hasLossOutsideServers
     }
@@ -211,7 +210,7 @@ package enum Ruling {
             }
             return
         }
-        // An entry may be meant for a part of the lab that was not compared, or for the main case and not its variant.
+        // Do not warn in a bad night, or if some data was not compared. The entry may still be needed in a full, normal run.
         let isMainCase = verdict.badNight == nil
         guard isMainCase, wasComparedInFull(judged) else { return }
         for entry in unusedEntries {
@@ -227,9 +226,9 @@ package enum Ruling {
         return hasRunToItsEnd && judged.record.surveysData && !judged.hasDifferences
     }
 
-    /// Records the step after which the operator stopped and began the section again, if that happened exactly once.
+    /// Records after which step the operator started the section over, if that happened exactly once.
     ///
-    /// The operator does this only in a bad night, which is a harder variant of a case.
+    /// `breaks` lists these steps. The operator starts over only in a bad night, which is a harder variant of a case.
     private static func recordStepOfStartingOver(in verdict: inout Verdict, of record: CaseRecord) {
         let steps = record.section.breaks
         if steps.count == 1 { verdict.badNight?.afterStep = steps[0] }

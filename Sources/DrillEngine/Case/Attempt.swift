@@ -28,18 +28,18 @@ struct Attempt: Sendable {
         verdict = Ruling.verdict(on: record)
         // An interrupted case says nothing about the runbook, so nothing more is read or tested.
         guard record.cutOff == nil else { return }
+        // Logs may quote a backup of production. They are then only read on request.
         let wantsLogs = !record.withholdsOutput || lab.backupOutput.isWanted
         if hasRunWithoutPassing, wantsLogs { logs = await lab.system.lastLogs() }
+        // Judging again may need another sandbox, so a clean pass skips it.
         let hasPassedCleanly = verdict.result == .passed && verdict.warnings == nil
         if !hasPassedCleanly { await judgeAgainWithoutHarmlessDifferences() }
     }
 
-    /// Whether the phases were allowed to run in this sandbox, and the case is failed or unproven.
+    /// Whether the case has run, but has not passed; false if its sandbox was refused.
     private var hasRunWithoutPassing: Bool { verdict.result != .passed && lab.draft.refusal == nil }
 
-    /// Tests which differences between the surveys are harmless, and then computes the verdict again.
-    ///
-    /// These tests may need another sandbox, so they are not worth their time if the case has passed without a warning.
+    /// Computes the verdict again, ignoring harmless differences such as a new time of the last login.
     private mutating func judgeAgainWithoutHarmlessDifferences() async {
         do {
             try await TryRemakingFiles().run(in: lab, &record)
@@ -54,13 +54,12 @@ struct Attempt: Sendable {
 
     /// Runs one attempt at a drill's case; `body` calls the phases.
     ///
-    /// If the fault strikes twice, the lab is set to the second round, because only that round is judged.
-    ///
-    /// - Parameter earlier: An earlier attempt at the same case, which this attempt replaces in the evidence.
+    /// - Parameter earlier: An earlier attempt at the same case. The new attempt replaces it in the evidence.
     init(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft, after earlier: Attempt? = nil,
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws {
+        // A fault that strikes twice has two rounds. Only the second is judged.
         let round: CaseLab.Round = plan.variant?.kind == .struckTwice ? .second : .only
         var lab = try CaseLab(plan.label, on: system, draft: draft, round: round, after: earlier)
         lab.quietRuns = draft.quietRuns(plan)
@@ -125,10 +124,11 @@ struct Attempt: Sendable {
 
     /// Replaces a long reason with its brief form, and writes the full reason to the journal.
     ///
-    /// Only a lab with probes gets a brief reason. Secrets are removed first, so that none is cut in half.
+    /// A lab without probes keeps the long reason.
     private func shortenReason(of verdict: inout Verdict) {
         guard lab.system is any ProbedSystem else { return }
         let journal = evidence.journal
+        // Remove secrets first, because shortening could cut one in half.
         guard let full = verdict.explanation?.map(journal.redact), full.brief != full else { return }
         var log = JournalEntry.Logged(machine: "the drill", text: full.sentence)
         log.of = "The reason in full"
@@ -140,12 +140,10 @@ struct Attempt: Sendable {
 extension CaseRun {
     /// Runs one case of a drill and writes its verdict, whatever happens on the way.
     ///
-    /// `body` calls the drill's methods in their order. An unproven verdict is written first, so that an interrupted
-    /// case also has a verdict; the final verdict replaces it. If the case does not pass, its journal gets the
-    /// machines' logs.
+    /// `body` calls the phases in their order. If the case is interrupted, its verdict is unproven. If it does not pass, the
+    /// machines' logs are saved in its journal.
     ///
-    /// `draft` may say that the sandbox is unfit for a drill, for example because it is not isolated. Then `body` is not
-    /// called, and the case is unproven.
+    /// `draft` may refuse the sandbox, for example if it is not isolated. The case is then unproven, and `body` is skipped.
     public static func run(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft,
         _ body: @Sendable (CaseRun) async throws -> Void

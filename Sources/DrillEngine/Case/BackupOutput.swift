@@ -68,7 +68,7 @@ final class BackupOutput: Sendable {
 
     /// Shows the operator the full verdict, saves the machines' logs, and says where the output file is.
     ///
-    /// The verdict in the evidence leaves out all texts that may quote the backup. So it is computed again here, with them.
+    /// The verdict in the evidence omits texts that may quote the backup. The full verdict includes them.
     func end(with record: CaseRecord, logs: [JournalEntry.Logged]) {
         guard isWanted else { return }
         var uncensored = record
@@ -84,7 +84,7 @@ final class BackupOutput: Sendable {
         for effect in verdict.change?.effects ?? [] { add("\(effect.sign) \(effect.what)  \(effect.detail)") }
         for note in verdict.notes ?? [] { add("note: \(note)") }
         for warning in verdict.warnings ?? [] { show("warning: \(warning)") }
-        // A phase that hides its error from the evidence shows the error here itself, and puts a placeholder in the reason.
+        // If the reason contains the placeholder `withheld`, a phase has already shown the real error.
         let isReasonAlreadyShown = verdict.reason.contains(CaseRecord.withheld)
         if verdict.result != .passed, !isReasonAlreadyShown {
             show("\(verdict.result.rawValue): \(verdict.reason)")

@@ -7,8 +7,7 @@ import Operator
 struct CaseLab: Sendable {
     /// The round of a case that is running; most cases have only one round.
     ///
-    /// In a case with two rounds, the first breaks and recovers the lab, and is not judged. The second round then injects
-    /// the same fault again, or applies a change.
+    /// With two rounds, the first is a drill that is not judged. The second repeats the fault, or applies a change.
     enum Round { case only, first, second }
 
     var system: any SystemUnderTest

@@ -13,9 +13,9 @@ struct CaseLabel: Sendable {
 }
 
 extension CaseLabel {
-    /// Makes the label of a verdict that consists of checks, such as that of a fidelity gate.
+    /// Makes the label of a fidelity gate or of an applied change.
     ///
-    /// `drill` and `name` fill the verdict's fields for the drill and the case. Progress messages show only `drill`.
+    /// The verdict shows `drill` as its drill, and `name` as its case. Progress messages show only `drill`.
     init(_ kind: Verdict.Kind, drill: String, name: String, say: @escaping @Sendable (String) -> Void) {
         self.init(drill: drill, name: name, title: drill, say: say) { blank in
             var verdict = blank

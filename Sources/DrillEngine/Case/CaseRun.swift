@@ -8,7 +8,7 @@ import Runbooks
 public actor CaseRun {
     nonisolated let runner: PhaseRunner
     nonisolated let plan: DrillPlan
-    /// Is set by `leaveToAPerson(_:)`, and runs once before the next phase, to record that a person does the recovery.
+    /// Records that a person does the recovery; set by `leaveToAPerson(_:)`, and run before the next phase.
     private var handOver: HandOver?
     /// The scenario that was passed to `steadyState(of:)`, which later phases need too.
     private var scenario: Scenario?
@@ -28,7 +28,7 @@ public actor CaseRun {
             FirstStrike(scenario: scenario, plan: plan), Steady(scenario: scenario))
     }
 
-    /// Injects the fault.
+    /// Learns which data the clients change, and then injects the fault.
     public func inject(_ fault: any FaultInjector) async throws {
         self.fault = fault
         try await run(LearnUsualChanges(plan: plan), Inject(fault: fault, backup: scenario?.backup))
@@ -37,7 +37,7 @@ public actor CaseRun {
     /// Checks that the fault has taken effect, from another place than the one where it was injected.
     public func confirm() async throws {
         guard let fault else { preconditionFailure("a drill must inject the fault before it confirms it") }
-        // If the damage is found late, the regular backup runs once more, and saves the damaged lab.
+        // In the variant "found late", one more backup runs after the fault, and saves the damaged data.
         let isFoundLate = plan.variant?.kind == .foundLate
         let lateBackup = isFoundLate ? scenario?.backup : nil
         try await run(Confirm(fault: fault, lateBackup: lateBackup))
@@ -45,8 +45,7 @@ public actor CaseRun {
 
     /// Follows the runbook's section exactly as it is written.
     ///
-    /// If the scenario injects a fault again in the middle of the section, the section is then followed again from its
-    /// start.
+    /// A scenario may inject a fault in the middle of the section. The section then starts over.
     public func followSection(of scenario: Scenario) async throws {
         useFinalCheck(of: scenario)
         try await run(FollowSection(scenario: scenario, fault: fault, plan: plan))
@@ -55,10 +54,10 @@ public actor CaseRun {
     /// Waits until the lab is healthy with all its replicas, the fault is gone, and every store accepts writes again.
     public func settle() async throws { try await run(settling) }
 
-    /// Reads every write back and compares it with what was sent; then checks that the recovery is complete, and lasts.
+    /// Reads every write back, and then checks that the recovery is complete and lasts.
     ///
-    /// This method may return although the lab differs from its state before the fault. Some data changes by itself, so such
-    /// a difference is judged at the end of the case, with the help of a run without the fault.
+    /// Differences between the surveys do not make this method throw. They are judged at the end of the case, because some
+    /// data changes by itself.
     public func checkLedger() async throws {
         try await run(
             ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
@@ -77,7 +76,7 @@ public actor CaseRun {
 
     /// Lets a person recover the lab; call it in place of `followSection(of:)`.
     ///
-    /// A scenario may require the runbook's section to print a notice about lost writes. A person does not have to do that.
+    /// Unlike the section, the person does not have to print a notice about lost writes.
     public func leaveToAPerson(_ scenario: Scenario) {
         useFinalCheck(of: scenario)
         handOver = HandOver(scenario: scenario, moment: runner.lab.now)

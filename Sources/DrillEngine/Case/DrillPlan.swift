@@ -29,7 +29,7 @@ public struct DrillPlan: Sendable {
     public var isByHand = false
     /// How long each part of the lab may take to become healthy after the section has been followed.
     ///
-    /// A lab that is not healthy by then has not recovered, whatever is left of the recovery budget.
+    /// After this time the recovery has failed, even if its budget is not used up.
     public var settling: Duration = .seconds(300)
 
     /// How this run has altered the section on purpose, such as `without line 12`; nil if the section is as written.
@@ -38,15 +38,15 @@ public struct DrillPlan: Sendable {
     public var mutation: String?
     /// What makes this case harder than usual, such as a fault that strikes twice; nil for an ordinary case.
     var variant: NightVariant?
-    /// The number of the only step after which the operator stops, and starts the section again from its beginning.
+    /// The number of the one step after which the operator starts the section over.
     ///
-    /// `BreakSearch` sets it, to try another step in each attempt. Otherwise it is nil.
+    /// It is nil unless `BreakSearch` is trying one step after another.
     var onlyBreak: Int?
     /// The case's name as the profile declares it; `caseName` may differ, for example in a harder variant of the case.
     let declaredName: String
     /// Remarks from checking the runbook's text before the drill; they are copied to the verdict.
     package var notes: [String] = []
-    /// Warnings for the verdict, each about a goal that production would miss even if this case passes.
+    /// Warnings that production would miss a goal, even if this case passes.
     package var warnings: [String] = []
     /// The folder in which the case's record is saved as JSON, for this project's own tests; nil if it is not saved.
     var recordings: String?
@@ -73,7 +73,7 @@ public struct DrillPlan: Sendable {
 
     var label: CaseLabel { CaseLabel(drill: drill, name: caseName, title: title, say: say, naming: naming) }
 
-    /// Returns a copy of a verdict with all that is known before the case runs, such as its name, section and budget.
+    /// Returns a copy of the verdict with this plan's details filled in, such as the name, section and budget.
     func naming(_ blank: Verdict) -> Verdict {
         var verdict = blank
         verdict.drill = drill
@@ -89,7 +89,7 @@ public struct DrillPlan: Sendable {
         return verdict
     }
 
-    /// Returns a copy of a case's record with the facts from this plan that are needed to compute the verdict.
+    /// Returns a copy of the record with this plan's section and allowed loss filled in.
     func completing(_ blank: CaseRecord) -> CaseRecord {
         var record = blank
         record.section.lines = section.steps.map(\.position)

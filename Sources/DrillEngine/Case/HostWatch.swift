@@ -57,8 +57,7 @@ final class HostWatch: Sendable {
     private func stopSampling() -> [Delay] {
         state.withLock { state in
             state.isOver = true
-            // After a pause of this process, a timeout may end the case before the sampling thread has run again. That
-            // thread has then not recorded the pause, so it is added here.
+            // This process may have just been paused, and the sampling thread may not have recorded that yet.
             let now = now()
             let wasPaused = now - state.lastSample > Self.pauseSeconds
             guard wasPaused else { return state.delays }
@@ -97,11 +96,11 @@ final class HostWatch: Sendable {
     static func delay(in span: ClosedRange<Double>, queued: Double, share: Double, isOwnLoad: () -> Bool)
         -> Delay?
     {
-        // Samples are one second apart. A much longer span that the wait for a processor does not explain means that this
-        // process was paused. This is tested first, because `share` is also low after a pause, when all timers fire at once.
+        // A span normally lasts a second, plus the time in the queue. If it is much longer, this process was paused.
         let secondsOutsideQueue = span.upperBound - span.lowerBound - queued
         let wasPaused = secondsOutsideQueue > pauseSeconds
         if wasPaused { return Delay(span: span, share: 0) }
+        // A pause also makes `share` low, so pauses are ruled out first.
         let isStarvedByHost = share < starvingShare && !isOwnLoad()
         return isStarvedByHost ? Delay(span: span, share: share) : nil
     }

@@ -1,6 +1,6 @@
 package import Basics
 
-/// The error for a backup job that its scheduler never starts, so that production gets no backup from this job.
+/// The error that a backup job is never started by its scheduler, and so makes no backup.
 package struct JobNeverRuns: Error, Explained, CustomStringConvertible {
     /// The exit status with which a command reports this error.
     package static let status = 78

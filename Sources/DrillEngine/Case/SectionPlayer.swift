@@ -28,19 +28,18 @@ struct SectionPlayer: Sendable {
     var backupOutput: BackupOutput?
     /// A check that must succeed before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}
-    /// Decides from the number of finished steps whether the operator does the next step.
+    /// Whether the operator goes on to the next step, given the number of finished steps.
     var goesOn: @Sendable (Int) async -> Bool = { _ in true }
 
     /// Follows a section, or a part of one.
     ///
-    /// The follower's callbacks cannot end the case themselves. So their errors are stored, and handled after the section.
-    ///
-    /// - Returns: The outcome, and the objection that ends the case; that is nil if the section was followed to its end.
+    /// - Returns: The outcome, and the reason to end the case. `ending` is nil if the whole section was followed.
     func follow(_ section: Section) async throws -> (outcome: SectionOutcome, ending: Objection?) {
         let launch = try ShellLaunch(
             in: system.sandbox.namespace, root: system.operatorRoot(isDrilled: true),
             folder: "\(system.sandbox.folder)/steps")
         let human = try simulatedHuman()
+        // The callbacks below cannot end the case. So they store their errors for later.
         let firstJournalError = Mutex<(any Error)?>(nil)
         let manualStepObjection = Mutex<Objection?>(nil)
         let outcome = try await OperatorShell.with(launch) { shell in
@@ -79,7 +78,7 @@ struct SectionPlayer: Sendable {
         try journal.record(entry(for: event))
     }
 
-    /// Makes the simulated operator, who types the secrets; where `slips` has a wrong value, it types that value instead.
+    /// Makes the simulated operator, who types each secret, or its wrong value from `slips`.
     private func simulatedHuman() throws -> SimulatedHuman {
         do {
             return try SimulatedHuman(
@@ -117,12 +116,9 @@ struct SectionPlayer: Sendable {
         return JournalEntry(.stepFinished(record))
     }
 
-    /// Decides whether an error in a manual step, such as switching a machine on, gives the case a result of its own.
+    /// Returns why the case must end after a manual step has failed, for example because the host cannot start a machine.
     ///
-    /// For example, the case is unproven if the host could not start the machine.
-    ///
-    /// - Returns: The objection with that result. Nil if the runbook may be to blame: the step then counts as an ordinary
-    ///   failed step of the section.
+    /// Returns nil if the runbook may be to blame. The step then counts as an ordinary failed step.
     private static func objection(toManualStep error: any Error, at step: ManualAction) -> Objection? {
         // A check before the step, such as `beforeTouchingMachines`, has already chosen the result.
         if let objection = error as? Objection { return objection }
@@ -131,8 +127,7 @@ struct SectionPlayer: Sendable {
 
     /// Returns how the drill ends if a manual step failed because of this program or the host.
     ///
-    /// Returns nil if the runbook may be to blame. It may have asked for something impossible, such as switching on a
-    /// machine that has no disk, or it may have left a machine unable to boot.
+    /// Returns nil if the runbook may be to blame, for example if it switches on a machine without a disk.
     static func ending(ofManualStep error: any Error, at step: ManualAction) -> DrillEnding? {
         if let ending = error as? DrillEnding { return ending }
         guard isOutsideRunbooksControl(error, at: step) else { return nil }
@@ -144,23 +139,23 @@ struct SectionPlayer: Sendable {
         let isNewMachine = step == .replace
         switch error {
         case let error as MachineError:
-            // A machine that is lost for good cannot be switched on, and the runbook should not ask for that.
+            // The runbook is to blame if it switches on a machine that is lost for good.
             return !error.isLostForGood
         case let error as ControlError:
-            // If a machine does not boot, the runbook may have broken it, unless the machine is new.
+            // The runbook may have left an old machine unable to boot, but not a new one.
             let mayBeBrokenByRunbook = error.guestDidNotComeUp && !isNewMachine
             return !mayBeBrokenByRunbook
         case is WaitError, is BoundaryError:
             return true
         case is DrillError:
-            // A new machine did not get the operator's SSH key. Installing that key is this program's task.
+            // On a new machine, this error means that this program could not install the operator's SSH key.
             return isNewMachine
         default:
             return false
         }
     }
 
-    /// Returns the objection to a section that was not followed to its end; nil if it was.
+    /// Returns why the section stopped early; nil if it was followed to its end.
     private func ending(of outcome: SectionOutcome) -> Objection? {
         guard var explanation = outcome.explanation else { return nil }
         let now = journal.elapsed.seconds
@@ -228,7 +223,7 @@ extension StepRole {
 }
 
 extension JournalEntry {
-    /// Makes the journal's entry for an event; a manual step is stored in the same form as an answer to a prompt.
+    /// Makes the journal's entry for an event.
     fileprivate init(_ event: SectionEvent) {
         self =
             switch event {
@@ -236,6 +231,7 @@ extension JournalEntry {
                 .stepStarted(.init(line: line, role: StepRole(role), command: command))
             case .humanAnswered(let line, let prompt, let secret):
                 .humanAnswered(.init(line: line, prompt: prompt, gave: secret))
+            // A manual step is stored like an answer to a prompt.
             case .errandRun(let line, let saw, let did):
                 .humanAnswered(.init(line: line, prompt: saw, gave: did))
             case .stepFinished(let record):

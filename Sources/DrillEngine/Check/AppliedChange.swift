@@ -19,7 +19,7 @@ package protocol AppliedChange: Sendable {
     var rules: RecoveryRules { get }
     /// The initial record of this change, to which the phases add what they observe.
     var newRecord: ChangeRecord { get }
-    /// The base's drills that restore a backup of production, by name, each with the data that its fault damages.
+    /// The data that each drill damages, by the drill's name; lists only the base's drills that restore a real backup.
     var realBackupDrills: [String: Targets] { get }
 
     /// The files in which the change adds or lowers a memory limit.

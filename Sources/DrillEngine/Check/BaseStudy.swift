@@ -70,11 +70,12 @@ struct BaseStudy: Sendable {
 
     /// Measures the base in one sandbox: it makes the quiet runs, records the answers to requests, and runs the jobs.
     ///
-    /// The scheduled jobs run last, because they may change the lab, and that must not affect the other measurements.
+    /// The scheduled jobs run last, because they may change the lab.
     private func measure(_ known: inout Known, in scratch: ScratchLab) async throws {
         guard let system = scratch.system as? any QuestionedSystem else { return }
         var sandbox = try await QuietSandbox(scratch, of: lab, plan: quietRuns.plainPlan)
         let firstRun = try await quietRuns.keep(sandbox.complete(quietRuns.plainPlan.stages[0]))
+        // Send requests to the lab, and record its answers. Then check whether the requests have changed data.
         var specification = try await Specification(of: system, surveyedAs: sandbox.first)
         specification.leavesNoTrace = try await isUnchanged(scratch, since: firstRun, in: sandbox)
 
@@ -90,11 +91,12 @@ struct BaseStudy: Sendable {
         if !hasBootFailed, known.saved == nil { known.saved = try await lab.run(jobs, in: scratch) }
     }
 
-    /// Surveys the lab again, and returns whether it is as it was after `quietRun`, apart from what changes by itself.
+    /// Surveys the lab again, and returns whether it is unchanged since `quietRun`.
     private func isUnchanged(_ scratch: ScratchLab, since quietRun: QuietRun, in sandbox: QuietSandbox)
         async throws -> Bool
     {
         let newSurvey = try await scratch.survey(after: sandbox.first)
+        // `churn` is the data that changes by itself, and is ignored.
         return !SurveyComparison(from: sandbox.running, to: newSurvey, churn: quietRun.churn).hasFindings
     }
 
@@ -108,16 +110,15 @@ struct BaseStudy: Sendable {
         }
     }
 
-    /// Returns the base's quiet runs, and caches `bootRun` if it is valid; returns nil if it must be repeated.
-    ///
-    /// Clients' requests were sent between the two runs. If they have changed data, `bootRun` is not valid: that data would
-    /// seem to change by itself, and later cases would ignore differences in it.
+    /// Returns the base's quiet runs, and caches a successful `bootRun`; nil if `bootRun` must be repeated.
     private func usableRuns(_ firstRun: QuietRun, _ bootRun: QuietRun?, requestsChangedData: Bool)
         async throws -> [QuietRun]?
     {
         guard let bootRun else { return [firstRun] }
         let hasBootFailed = bootRun.id == QuietRun.idOfFailure
         if hasBootFailed { return [firstRun, bootRun] }
+        // The requests were sent between the two runs. In `bootRun`, their writes would look like data that changes by
+        // itself, and later cases would ignore that data.
         if requestsChangedData { return nil }
         return try await [firstRun, quietRuns.keep(bootRun)]
     }

@@ -2,7 +2,7 @@ import Basics
 import Evidence
 package import Judges
 
-/// A unit or a container that has died and is not well again, or a pod that is not ready.
+/// A unit or container that has died and not recovered, or a pod that is not ready.
 package struct BrokenService: Decodable, Sendable {
     /// The service's kind, name and place, such as `unit nginx.service on web`.
     package let name: String
@@ -15,7 +15,7 @@ package struct BrokenService: Decodable, Sendable {
         "\(name) \(hasDied ? "has failed" : "is not ready")" + (LastError.of(output).map { ": \($0)" } ?? "")
     }
 
-    /// Whether a text mentions the service by the second word of its name, such as `nginx.service`.
+    /// Whether a text contains the service's short name, such as `nginx.service` for `unit nginx.service on web`.
     fileprivate func isMentioned(in text: String) -> Bool {
         guard let shortName = name.split(separator: " ").dropFirst().first else { return false }
         return text.contains(shortName)
@@ -48,7 +48,7 @@ package struct ChangeFailure: Sendable {
         self.broken = broken
         let explanation: Explanation = "\(error)"
         self.error = explanation.lines.joined(separator: "\n")
-        // A timeout may be excused if the host was busy. But more time does not help a dead service, so no wait is kept.
+        // A busy host can excuse a timeout, but not if a service has died.
         let hasDeadService = broken.contains(where: \.hasDied)
         self.wait = hasDeadService ? nil : wait
         let errorLines = (error as? DrillError)?.headline.map { [$0] } ?? explanation.lines
@@ -56,14 +56,13 @@ package struct ChangeFailure: Sendable {
         facts = Self.causesFirst(errorLines: errorLines, broken: broken, isOfAStep: isOfAStep) + probeFacts
     }
 
-    /// Lists the services that have likely caused an error, then the error's lines, and then the other broken services.
-    ///
-    /// If a health check has failed, every broken service is a likely cause. If a step has failed, a service is only a
-    /// likely cause if the error's first line mentions it, as in "Unable to start nginx.service".
+    /// Returns the lines that explain a failure: the likely causes, then the error, then the other broken services.
     private static func causesFirst(errorLines: [String], broken: [BrokenService], isOfAStep: Bool)
         -> [String]
     {
         let services = broken.prefix(mostServices)
+        // After a failed health check, every broken service is a likely cause. After a failed step, the error must
+        // mention the service, as in "Unable to start nginx.service".
         let causes = services.filter { !isOfAStep || $0.isMentioned(in: errorLines[0]) }
         let causeNames = Set(causes.map(\.name))
         let others = services.filter { !causeNames.contains($0.name) }
@@ -75,7 +74,7 @@ package struct ChangeFailure: Sendable {
 }
 
 extension CaseLab {
-    /// Returns an error together with the services that have broken since the change began, which may explain it.
+    /// Describes an error, and adds the services that have broken since the change began.
     ///
     /// - Parameters:
     ///   - isOfAStep: True if a step that applies the change has failed; false if a health check has failed.

@@ -53,7 +53,7 @@ package struct ChangeRun: Sendable {
         return Dictionary(rows.map { ($0.drill, $0.section) }) { _, last in last }
     }
 
-    /// Builds the base's lab or takes it from the cache, and sets it up so that its verdicts are about `project`.
+    /// Builds the base's lab, or takes it from the cache; its verdicts will count for `project`.
     private static func prepareLab(of base: DrillEnvironment, toJudge project: DrillEnvironment) async throws
         -> DrillFixture
     {
@@ -97,17 +97,15 @@ package struct ChangeRun: Sendable {
         }.verdict
     }
 
-    /// Measures the unchanged base now; returns nil if a second sandbox can do that while the change is applied.
-    ///
-    /// A second sandbox saves time, but the host must have room for it. It is not used if a drill runs before the change,
-    /// because the base's quiet runs are then needed from the start.
+    /// Measures the base now; returns nil if a second sandbox can do that later, while the change is applied.
     private func studyBaseFirstIfNeeded() async throws -> UnchangedLab? {
+        // A second sandbox saves time, but a `restore` drill needs the quiet runs of the base from the start.
         let canStudyMeanwhile = await hasRoom(forSandboxes: 2) && restore == nil
         if canStudyMeanwhile { return nil }
         return try await studyBase(in: .queue)
     }
 
-    /// Returns `knownBase`, or, if that is nil, measures the base in a second sandbox beside that of the change.
+    /// Measures the base in a second sandbox, unless `knownBase` already has the result.
     private func studyBaseBeside(unlessKnown knownBase: UnchangedLab?) async throws -> UnchangedLab {
         if let knownBase { return knownBase }
         return try await studyBase(in: .beside)
@@ -119,8 +117,7 @@ package struct ChangeRun: Sendable {
 
     /// Reviews the change, applies it, and runs the checks that follow.
     ///
-    /// A variant has two steps: it applies the change, and then applies it again or reverts it. Only the second step is
-    /// judged here, because the run without a variant judges the first one.
+    /// A variant first applies the change, and then applies it again or reverts it. Only that second step is judged.
     ///
     /// - Parameter knownBase: What the base does without the change; if nil, a second sandbox measures that meanwhile.
     private func play(
@@ -148,7 +145,7 @@ package struct ChangeRun: Sendable {
         try await checks.runner.run(phases, on: changedLab)
     }
 
-    /// Returns the phases that record the rules for judging the change, and offer its new packages to the lab.
+    /// Returns the first phases: one records the change's rules, and one lets apt find its new packages.
     private func openingPhases(for variant: Verdict.ChangeVariant?) -> [any Phase] {
         // The user may have allowed the change to lose some data. Applying it a second time must lose nothing more.
         let allowsLosses = variant != .appliedTwice
@@ -168,38 +165,36 @@ package struct ChangeRun: Sendable {
         ]
     }
 
-    /// Returns the phases that check the answers to clients' requests, the scheduled jobs, and a reboot after a change.
-    ///
-    /// The requests are sent at the end. If they are known to change no data, they are also sent before the jobs run.
+    /// Returns the phases that check the lab's answers, its scheduled jobs and a reboot.
     private func furtherChecks(
         of change: any AppliedChange, expecting answers: Result<Specification, Objection>
     ) -> [any Phase] {
+        // The early `Ask` only sends its requests if they are known to change no data.
         [
             Ask(base: answers, isEarly: true), RunJobs(jobs: jobs), RebootOrSurvey(change: change),
             Ask(base: answers),
         ]
     }
 
-    /// Returns the phases that survey the lab for a later comparison and, in a variant, apply the change for the first time.
-    ///
-    /// Their order decides what the lab is compared with. Applying a change again must keep the lab as it was after the
-    /// first time. Reverting a change must bring the lab back to the base.
+    /// Returns the phases that take the "before" survey; a variant also applies the change a first time.
     private func preparation(for variant: Verdict.ChangeVariant?) -> [any Phase] {
         let applyFirst = ApplyFirst(change: change, timings: fixture.subject.timings)
         let survey = SurveyBase(change: change)
         return switch variant {
         case nil: [survey]
+        // Applying the change again must leave the lab as it was after the first time.
         case .appliedTwice: [applyFirst, survey]
+        // Reverting the change must bring back the base.
         case .takenBack: [survey, applyFirst]
         }
     }
 
-    /// Runs the drill that restores data before the change, and then records how the lab answers clients' requests.
+    /// Runs the `restore` drill, and then records the lab's answers to clients' requests.
     ///
-    /// With the restored data, the lab may serve other pages than the base. So these answers replace those of the base.
+    /// Restored data may change the lab's pages, so the base's answers no longer apply.
     ///
-    /// - Parameter unchanged: The measurements of the base, which are never nil if there is such a drill.
-    /// - Returns: The answers, or why they are not known. Nil if there is no such drill, or the lab cannot be asked.
+    /// - Parameter unchanged: The measurements of the base; always given if `restore` is set.
+    /// - Returns: The answers, or why they are not known. Nil if `restore` is nil, or the lab takes no requests.
     private func restoreFirst(in checks: CheckRun, knowing unchanged: UnchangedLab?) async throws -> Result<
         Specification, Objection
     >? {

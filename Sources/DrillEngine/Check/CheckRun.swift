@@ -3,7 +3,7 @@ import Judges
 package import Operator
 package import Runbooks
 
-/// Collects the checks of a running fidelity gate or applied change, which passes if all of these checks succeed.
+/// Collects the checks of a fidelity gate or an applied change; all of them must succeed.
 package struct CheckRun: Sendable {
     let runner: PhaseRunner
 
@@ -29,11 +29,10 @@ package struct CheckRun: Sendable {
         return try await attempt.finish()
     }
 
-    /// Prints the checks that were added when the verdict was computed, such as those of the ledger and the surveys.
-    ///
-    /// The verdict's list begins with the checks of the phases, which have printed them already.
+    /// Prints the verdict's checks that have not been printed yet, such as those of the ledger.
     private func reportRemainingChecks(of attempt: Attempt) {
         let allChecks = attempt.verdict.checks ?? []
+        // The phases have printed their own checks, which come first in the list.
         let printedCount = attempt.record.draft.checks?.count ?? 0
         for check in allChecks.dropFirst(printedCount) { lab.report(check) }
     }
@@ -73,7 +72,7 @@ package struct CheckRun: Sendable {
                 try await lab.player(human: human, stepDeadline: stepDeadline).follow(
                     section, filling: &record)
             } catch let objection as Objection {
-                // The record keeps the details, such as a timeout, because a `DrillEnding` has only a result and a reason.
+                // A `DrillEnding` drops details such as a timeout, so save them in the record.
                 record.ending = objection
                 record.expiredCheck = objection.wait
                 throw DrillEnding(objection)

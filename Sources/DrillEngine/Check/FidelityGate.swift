@@ -4,7 +4,7 @@ public import Evidence
 public struct FidelityGate: Sendable, CustomStringConvertible {
     /// The name, such as `Parity`, that is used in verdicts, in the policy of `drillctl gate`, and for the test suite.
     public let name: String
-    /// The statement that is true if the gate passes.
+    /// What the gate proves, in one sentence.
     public let summary: String
     let judgesDrift: Bool
     let check: @Sendable (CheckRun) async throws -> Void
@@ -39,7 +39,7 @@ extension DrillFixture {
         fixture.observesAgain = true
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
-            // A lab that differs from `parity.yml` has "drift", and is usually refused. A gate that judges drift still runs.
+            // Drift means that the lab differs from `parity.yml`. It usually stops a case, but not a gate that judges it.
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
             return try await CheckRun.run(
                 label, on: environment.profile.system(in: sandbox), draft: draft, gate.check)

@@ -2,8 +2,8 @@
 ///
 /// Some lab machines do not enforce memory limits. A limit that is too low then goes unnoticed in the lab.
 ///
-/// The limits are read from the running units and pods, which also shows those that a template has computed. But Docker
-/// discards a limit that it cannot enforce, and a job may not be running now. So the changed files are searched as well.
+/// Limits are read from the running units and pods, where templates are already filled in. The changed files are searched
+/// too, because Docker drops a limit that it cannot enforce, and a job may not be running.
 package enum MemoryLimits {
     /// The names of the workloads, such as Deployments, that have a new memory limit or a lower one than before.
     static func lowered(from before: [Service], to after: [Service]) -> [String] {

@@ -9,7 +9,7 @@ package struct ReviewRun: Sendable {
     private var fixture: DrillFixture
     private let baseCommit: String
 
-    /// Prepares a sandbox without machines from `base`, whose verdicts are about the changed `project`.
+    /// Prepares a sandbox without machines, to review the change from `base` to `project`.
     ///
     /// - Parameter base: The project as it was at `baseCommit`. Its provider must be `NoMachines`.
     package init(of project: DrillEnvironment, on base: DrillEnvironment, at baseCommit: String) async throws

@@ -1,7 +1,7 @@
 import Judges
 import Surveys
 
-/// What the base's lab does without the change: what changes by itself, what clients get, and what scheduled jobs save.
+/// Measurements of the lab without the change: its quiet runs, its answers to requests, and the data that its jobs save.
 struct UnchangedLab: Sendable {
     let plainRuns: [QuietRun]
     /// The data that the jobs save, or the reason why it is not known.

@@ -12,7 +12,7 @@ package struct HopeWatch: Sendable {
     private let system: any ProbedSystem
     /// The names of the services that kept dying before the change.
     private let ignored: Set<String>
-    /// For how many seconds all other services must have been running before a crashed service counts as broken.
+    /// A crash only counts once all other services have run for this many seconds.
     private let calmSeconds: Double
     /// The names of the units that ran before the change.
     ///
@@ -73,10 +73,9 @@ package struct HopeWatch: Sendable {
         return all.filter { !ignored.contains($0.name) }
     }
 
-    /// Returns the services that stay broken, judged by two readings of the lab: `earlier`, and then `services`.
+    /// Returns the services that stay broken from the reading `earlier` to the reading `services`.
     ///
-    /// Such a service keeps crashing, or it is in `needed` and is no longer restarted. The result is empty while any other
-    /// service is still starting, because a crashed service may only be waiting for that one.
+    /// A service is broken if it keeps crashing. A `needed` service is also broken if it stays down.
     static func broken(
         among services: [Service], after earlier: [Service], calmSeconds: Double, needed: Set<String>
     )
@@ -89,17 +88,18 @@ package struct HopeWatch: Sendable {
         }
         let suspectNames = Set(suspects.map(\.name))
         let others = earlier.filter { !suspectNames.contains($0.name) }
+        // A suspect may only be waiting for another service, such as its database.
         let isAnotherStarting = others.contains { isStillStarting($0, calmSeconds: calmSeconds) }
         return isAnotherStarting ? [] : suspects
     }
 
-    /// Whether a service that had crashed `before` has crashed again, and often enough to be in a crash loop.
+    /// Whether a service has crashed again since the reading `before`, and is now in a crash loop.
     private static func keepsCrashing(_ service: Service, since before: Service) -> Bool {
         guard let death = service.death, let earlierDeath = before.death else { return false }
         return death.count >= deathsOfALoop && death.id != earlierDeath.id
     }
 
-    /// Whether a service is still down after the crash that `before` shows, and will not be restarted.
+    /// Whether a crashed service has stayed down since the reading `before`, and will not be restarted.
     private static func staysDown(_ service: Service, since before: Service) -> Bool {
         guard let death = service.death, death == before.death else { return false }
         return service.uptime == nil && !service.isRestarting

@@ -41,6 +41,7 @@ struct ProbeMonitor: Sendable {
             }
             let isFailing = ongoingFailure != nil
             let seconds = pauseSeconds(for: name, isFailing: isFailing, checkSeconds: now() - checkBegan)
+            // The fault may not have acted yet. Check again once it is confirmed, or the outage could be missed.
             await pause(for: seconds, endsAtConfirmation: beganBeforeConfirmation && !isFailing)
         }
         ongoingFailure?.to = now()
@@ -48,20 +49,18 @@ struct ProbeMonitor: Sendable {
         return endedFailures
     }
 
-    /// Returns the pause before a probe's next check, as a multiple of the time that its last check took.
-    ///
-    /// Probes that succeed get long pauses, so that all of them together run for only about a quarter of the time. A failing
-    /// probe gets a shorter pause, because the pause counts as part of its outage.
+    /// Returns the seconds to wait before a probe's next check; a slower check gets a longer pause.
     private func pauseSeconds(for name: String, isFailing: Bool, checkSeconds: Double) -> Double {
+        // While a probe fails, its pause counts as outage, and must be short. A judged probe gets the shortest pause.
         let factorWhileFailing = judged.contains(name) ? 0 : 4
+        // Healthy probes together should run only about a quarter of the time.
         let factor = isFailing ? factorWhileFailing : 4 * probes.count
         return min(checkSeconds * Double(factor), pauses.upperBound)
     }
 
     /// Sleeps for about `seconds`, and at least for the shortest pause.
     ///
-    /// - Parameter endsAtConfirmation: Whether to wake up early once the fault is confirmed. A fault may take a while to
-    ///   act. So a probe that succeeded before the confirmation is checked again soon, or it could miss the whole outage.
+    /// - Parameter endsAtConfirmation: Whether to wake up early once the fault is confirmed.
     private func pause(for seconds: Double, endsAtConfirmation: Bool) async {
         let end = ContinuousClock.now + .seconds(seconds)
         while true {

@@ -9,7 +9,7 @@ final class Probing: Sendable {
 
     /// Starts the lab's probes in the background, unless they are already running.
     ///
-    /// - Parameter judged: The names of the probes whose outage can fail the case, and is therefore measured exactly.
+    /// - Parameter judged: The names of the probes that can fail the case. Their outages are measured exactly.
     func start(in lab: CaseLab, judging judged: Set<String> = []) {
         guard let system = lab.system as? any ProbedSystem else { return }
         let shortestPause = Double(lab.slowdown)
@@ -32,6 +32,7 @@ final class Probing: Sendable {
             ProbeFailure(
                 probe: failure.probe, from: failure.from, to: failure.to, seen: record.shown(failure.seen))
         }
+        // Write each failure to the journal.
         for failure in failures { _ = try? lab.mark(failure.entry) }
         guard !failures.isEmpty else { return }
         // A change is judged by the longest outage of each probe that checks a page or a port.

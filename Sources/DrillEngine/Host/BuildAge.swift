@@ -3,16 +3,14 @@ import Foundation
 
 /// Finds out whether the running program is older than the sources in the checkout.
 ///
-/// Evidence names the checkout's commit. If the program was built before an edit, or before another commit was checked
-/// out, that commit is not the code that ran.
+/// A verdict names the checkout's commit. That would be misleading if the program was built from older sources.
 package struct BuildAge {
     /// The files and folders from which the drills and their engine are compiled, relative to the checkout.
     package static let sources = SourceDigest.harness + ["Drills"]
 
-    /// The time up to which edits of the sources are compiled into the program.
+    /// When the program was built; if its file is not found, this is nil and every source counts as newer.
     ///
-    /// It is nil if the program's file cannot be found, and every source then counts as newer. After a build without `make`,
-    /// it is the time of linking, so an edit during that build is not detected.
+    /// Without `make`, this is the time of linking, so an edit during the build is missed.
     let current: Date?
 
     /// The age of the program that this process runs.
@@ -33,8 +31,7 @@ package struct BuildAge {
 
     /// Returns when `make build` began to build a program; nil if the program was last built without `make`.
     ///
-    /// This time is more exact than the date of the program's file. A source may be edited between compiling and linking,
-    /// and a build that has nothing to link does not update that date.
+    /// The date of the program's file is less exact. It misses an edit during the build, and stays old if nothing is linked.
     private static func startOfBuild(of program: String, linkedAt linked: Date) -> Date? {
         // `make build` touches these two files when it begins and when it ends.
         let folder = URL(filePath: program).deletingLastPathComponent()

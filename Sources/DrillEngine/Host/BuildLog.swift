@@ -25,8 +25,7 @@ package final class BuildLog: Sendable {
             guard var lines = storedLines else { return }
             // A slow step repeatedly prints a line such as "… 2 min so far". Whatever comes next replaces that line.
             if lines.last?.hasSuffix(" so far") == true { lines.removeLast() }
-            // After "so far" comes a piece of the step's output. That piece is dropped, because it may end in the
-            // middle of a secret, and half a secret cannot be recognized and hidden.
+            // Drop the step's output after "so far". It may end in half a secret, which could not be redacted.
             let shortened = line.replacing(#/ so far; .*/#, with: " so far")
             lines = lines.suffix(2000) + [shortened]
             storedLines = lines

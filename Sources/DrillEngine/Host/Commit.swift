@@ -32,11 +32,11 @@ public struct Commit: Sendable, Equatable {
         return status != "" || hasHiddenNewFiles || mayHaveHiddenEdits
     }
 
-    /// Whether the folders that drills use have untracked files that no `.gitignore` covers; true if git fails.
+    /// Whether a drill could use an untracked file; true if git fails.
     ///
-    /// Unlike `git status`, this also finds a file that the user hides with a personal rule, as in `.git/info/exclude`.
+    /// Files listed in a `.gitignore` do not count. Files hidden by a personal rule, as in `.git/info/exclude`, do.
     private static func hasExcludedFiles(_ checkout: Checkout, asking git: Git) -> Bool {
-        // A sandbox gets no ignored files from a user's repository, so they cannot affect a drill there.
+        // In a user's repository, ignored files are harmless: they never reach the sandbox.
         let isUsersRepository = checkout.kind == .repository
         if isUsersRepository { return false }
         let command = ["ls-files", "--others", "--exclude-per-directory=.gitignore", "--"]

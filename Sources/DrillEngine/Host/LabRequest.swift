@@ -3,10 +3,10 @@ import Foundation
 package import Machines
 import Synchronization
 
-/// A request to the process that owns a lab, stored as one file for the question and one file for the answers.
+/// A request to the process that owns a lab.
 ///
-/// Both files are in the sandbox's folder. The asking process and the owner both keep the file of answers open. So the
-/// owner can still answer after it has deleted that folder.
+/// The question and the answers are two files in the sandbox's folder. Both processes keep the file of answers open,
+/// so the owner can answer even after deleting the folder.
 package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendable>: Sendable {
     private struct Stored: Codable {
         let asker: ProcessIdentity

@@ -72,10 +72,10 @@ public struct SandboxRoll: Sendable {
         return entry
     }
 
-    /// Finds a sandbox that a person can enter: the one with this id or, without an id, the only one of this project.
+    /// Finds a sandbox that a person can enter.
     ///
-    /// - Throws: ``DrillError`` if the named sandbox cannot be entered. Without an id, it throws unless exactly one
-    ///   sandbox can be entered.
+    /// - Parameter id: The sandbox's id, or nil for this project's only open sandbox.
+    /// - Throws: ``DrillError`` if no open sandbox matches, or if several do.
     public func open(_ id: String?) throws -> (entry: Entry, way: WayIn) {
         guard let id else { return try onlyOpenSandbox() }
         let entry = try entry(id)

@@ -79,7 +79,7 @@ package actor SpareLab {
             if Task.isCancelled { return }
             let isTooOld = ContinuousClock.now > began + Self.lifetime
             if isTooOld {
-                // Deleting the old spare cancels this task, so the replacement needs a task of its own.
+                // `renew` cancels this monitoring task, so it needs a task of its own.
                 renewing = Task { await renew(checkpoint, of: profile, by: builder) }
                 return
             }

@@ -2,11 +2,10 @@ import Boundary
 import Foundation
 import Machines
 
-/// The details that a person needs to enter a sandbox that another process owns.
+/// The details needed to enter a sandbox from another process.
 ///
-/// The owner writes these details into the sandbox's folder as soon as people may enter. People may enter a lab while
-/// it is being built, after `drillctl up`, and when it is kept after a failure. They may also enter the lab of
-/// `drillctl break`, which is broken so that a person can practise the recovery.
+/// The owner writes them into the sandbox's folder as soon as people may enter. That is during a build, after
+/// `drillctl up` or `drillctl break`, and when the lab is kept after a failure.
 public struct WayIn: Sendable, Codable {
     /// The sandbox's machines by name, each with its address.
     public let machines: [String: String]
@@ -20,7 +19,7 @@ public struct WayIn: Sendable, Codable {
     /// - Throws: An error of the file system.
     public static func leave(to system: any SystemUnderTest) throws {
         let sandbox = system.sandbox
-        // A person will work there, and not a drill, so files that are not committed stay visible.
+        // Unlike a drill, a person may see uncommitted files.
         let operatorSide = try system.operatorRoot(isDrilled: false)
         let commandPrefix = sandbox.namespace.operatorCommand(operatorSide, [])
         let way = WayIn(machines: sandbox.plan.hosts, provider: sandbox.provider.name, door: commandPrefix)

@@ -24,15 +24,15 @@ package final class LedgerClients: Sendable {
     private let plan: LedgerPlan
     private let planName: String
     private let planFile: String
-    /// The numbers of the writes in the first round of a case that has two rounds, such as the variant "struck twice".
+    /// The write numbers reserved for the first round of a two-round case, such as "struck twice".
     ///
-    /// All other writes of a case are numbered from 1, and do not reach this range.
+    /// A case's other writes count up from 1, and never get this high.
     private static let firstRound = 800_001..<900_001
 
     /// Creates the clients of a case; they record their times as seconds since the start of that case.
     ///
-    /// - Parameter round: Most cases have only one round. A case such as "struck twice" first breaks and recovers the lab
-    ///   in a round that is not judged. Those writes are not saved as evidence, and the second round does not read them.
+    /// - Parameter round: Usually `.only`. A case such as "struck twice" has two rounds of fault and recovery.
+    ///   The writes of its first round are not saved as evidence, and are not read back.
     convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseLab.Round)
         throws
     {
@@ -59,7 +59,7 @@ package final class LedgerClients: Sendable {
     ///   - journal: The file in which the program will record its writes.
     ///   - epoch: The moment from which the program counts time, in nanoseconds of the monotonic clock.
     ///   - first: The number of the first write. The writes to each store are numbered in their order.
-    ///   - earlier: The numbers of writes that other clients made before in this lab. These writes are not read back.
+    ///   - earlier: The numbers of the writes from an earlier round. These are not read back.
     package init(
         in sandbox: Sandbox, journal: URL, epoch: UInt64, stores: Stores, first: Int = 1,
         earlier: Range<Int>? = nil
@@ -137,8 +137,7 @@ package final class LedgerClients: Sendable {
 
     /// Waits until each store has accepted a write after the fault, or has shown that it cannot accept one.
     ///
-    /// A restore from a backup can lose the writes that a store accepted after the fault. The drill can find that loss only
-    /// if such a write was tried before the recovery.
+    /// Restoring a backup can lose writes made after the fault. To detect that loss, the drill needs such a write.
     ///
     /// - Parameters:
     ///   - injected: The time at which the fault was injected, in seconds since the start of the case.
@@ -154,7 +153,7 @@ package final class LedgerClients: Sendable {
                     || history.showsEffectOfFault(injected: injected, confirmed: confirmed)
             }
         } catch is WaitError {
-            // The wait has timed out. That is no error, because a store that is rarely written to must not stop the case.
+            // A timeout is fine here: a store with rare writes must not stop the case.
         }
     }
 
@@ -201,7 +200,7 @@ package final class LedgerClients: Sendable {
     /// - Returns: Whether at least one store could be read.
     func readBackBrokenLab() async -> Bool {
         guard !Task.isCancelled, !OpenSandboxes.areClosing else { return false }
-        // The wait is short, because only the writes to working stores need to finish, and those stores answer quickly.
+        // A short wait is enough: working stores answer quickly, and broken ones need not finish.
         let shortWait = timeout / 15
         let writer = process.withLock { $0.take() }
         await writer?.terminate(grace: shortWait)
@@ -216,18 +215,17 @@ package final class LedgerClients: Sendable {
         }
     }
 
-    /// Removes the texts that came from the lab, such as error messages, from the file of recorded writes.
+    /// Removes the lab's output, such as error messages, from the file of recorded writes.
     ///
-    /// If the case has restored a backup of production, these texts may contain real data. The test data that the
-    /// clients wrote is kept, so that the ledger can be judged again with the same result. Call this only after the
-    /// clients have ended.
+    /// After a restore of a production backup, that output may contain real data. The clients' test data is kept, so the
+    /// ledger can still be judged. Call this only after the clients have ended.
     func withholdOutput() throws {
         guard let data = FileManager.default.contents(atPath: journal.path) else { return }
         var cleanedJournal = Data()
         var testDataPrefix = ""
         for bytes in data.split(separator: UInt8(ascii: "\n")) {
             guard let line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
-            // A client records the prefix of its test data once, when it starts. The lines that follow use the same prefix.
+            // Only a client's first line has the prefix, so remember it for the later lines.
             testDataPrefix = line.prefix ?? testDataPrefix
             cleanedJournal += try Self.withoutLabOutput(line, testDataPrefix: testDataPrefix).encoded()
         }
@@ -237,7 +235,7 @@ package final class LedgerClients: Sendable {
     /// Returns a line of the ledger in which a placeholder replaces each text that may have come from the lab.
     private static func withoutLabOutput(_ line: LedgerLine, testDataPrefix: String) -> LedgerLine {
         var cleaned = line
-        // The detail of a `began` line only says whether the client writes or reads.
+        // `detail` may quote the lab, except in a `began` line. There it only names the mode: writing or reading.
         let mayQuoteLab = line.detail != nil && line.event != .began
         if mayQuoteLab { cleaned.detail = CaseRecord.withheld }
         if let content = line.content {
@@ -273,7 +271,7 @@ package final class LedgerClients: Sendable {
     func readBack() async throws {
         let recordedStores = try LedgerJournal(contentsOf: journal.path).stores.values
         let writeCount = recordedStores.map(\.history.writes.count).reduce(0, +)
-        // Some stores are read one write at a time. That takes 0.1 s on a slow host, and three times as much is allowed.
+        // Allow 0.3 s for each write. On a slow host, reading one back can take 0.1 s.
         let readTimeout = Duration.seconds(150) + .milliseconds(300 * writeCount)
         let reader = try await startClient("read")
         do {
@@ -357,9 +355,9 @@ package final class LedgerClients: Sendable {
 }
 
 extension WriteHistory {
-    /// Whether the last write has waited for an answer much longer than any acknowledged write took.
+    /// Whether the last write has waited unusually long for its answer.
     ///
-    /// For example, if the slowest acknowledged write took 1 s, a write counts as hanging after 2 + 3 × 1 = 5 s.
+    /// The limit is 2 s plus three times the duration of the slowest acknowledged write.
     fileprivate func showsHangingWrite(now: () -> Double) -> Bool {
         guard let last = writes.last, last.answered == nil else { return false }
         let acknowledgedWrites = writes.filter { $0.outcome == .acknowledged }
@@ -368,12 +366,11 @@ extension WriteHistory {
         return now() - last.sent > longestNormalWait
     }
 
-    /// Whether the answers since the fault show clearly that the store accepts writes, or that it does not.
+    /// Whether it is clear by now if the store accepts writes after the fault.
     ///
     /// - Parameters:
-    ///   - injected: The time at which the fault was injected.
-    ///   - confirmed: The later time at which the fault was known to be in effect. Only a write that was sent from then on
-    ///     is sure to have met the fault.
+    ///   - injected: When the fault was injected.
+    ///   - confirmed: When the fault was confirmed. An earlier write may have missed the fault.
     fileprivate func showsEffectOfFault(injected: Double, confirmed: Double) -> Bool {
         let answeredSinceFault = writes.filter { write in write.answered != nil && write.ended >= injected }
         guard let latest = answeredSinceFault.last, latest.sent >= confirmed else { return false }

@@ -38,7 +38,7 @@ struct EarlierMutations: Sendable {
             && left.checkpoint == right.checkpoint && left.harness == right.harness
     }
 
-    /// Whether two verdicts are about the same case and mutation, with no edit to its section, budgets or drill in between.
+    /// Whether two verdicts come from the same case and mutation, with the same section, budgets and drill.
     private static func isSameTest(_ left: Verdict, _ right: Verdict) -> Bool {
         let hasSameNames =
             left.drill == right.drill && left.case == right.case && left.mutation == right.mutation

@@ -4,14 +4,15 @@ import Runbooks
 
 /// A setting in a manifest that exempts a case from a check.
 ///
-/// To find out whether the setting is needed, the case is run without it. So applying an `Exemption` as an
-/// ``Alteration`` removes the setting.
+/// To test whether the setting is needed, the case is run without it.
 enum Exemption: Hashable {
     /// Two runs whose verdicts are compared to see whether an exemption is needed.
     struct Trial {
         /// The case or variant that is run with the exemption removed.
         let without: DrillCase
-        /// The case or variant that is run with the manifest unchanged; the comparison counts only if this run passes.
+        /// The case or variant that is run with the exemption in place.
+        ///
+        /// The comparison counts only if this run passes.
         let asWritten: DrillCase
     }
 
@@ -52,9 +53,9 @@ enum Exemption: Hashable {
         }
     }
 
-    /// Returns the pairs of runs that can show whether a case, or one of its bad-night variants, needs this exemption.
+    /// Returns the trials that test whether a case needs this exemption.
     ///
-    /// Most pairs run the same case twice: once without the exemption, and once with it.
+    /// A trial is two runs, one without the exemption and one with it. It may run a bad-night variant of the case.
     func trials(of one: DrillCase) -> [Trial] {
         let runnableVariants = one.variants.filter { $0.variant?.obstacle == nil }
         switch self {
@@ -91,46 +92,48 @@ enum Exemption: Hashable {
         return nil
     }
 
-    /// Names an item that one run allowed to differ, and that the other run warns about; nil if there is none.
+    /// Describes a warning that the `mayDiffer` entry prevents; nil if it prevents none.
     ///
-    /// In a manifest older than `schema: 3`, a changed item cannot fail the case, so this warning is its only effect.
-    /// Warnings about other things appear by chance, and are ignored.
+    /// Before `schema: 3` of the manifest, a changed item only causes a warning, and cannot fail the case.
     private static func warningAboutItem(allowedIn asWritten: Verdict, warnedOfIn without: Verdict) -> String?
     {
         let itemsAllowedToDiffer = asWritten.survey?.declaredItems ?? []
         let itemsWithWarning = without.survey?.warnedItems ?? []
+        // Warnings about other items appear by chance, and are ignored.
         guard let item = itemsWithWarning.first(where: itemsAllowedToDiffer.contains) else { return nil }
         return "the case warns of `\(item)`"
     }
 }
 
 extension Exemption: Alteration {
-    /// Whether the verdict of a run without this exemption is clear enough to tell if the exemption is needed.
+    /// Whether a run without this exemption has given a clear verdict.
     ///
-    /// `passed` and `failed` are always clear. `unproven` is clear only if the missing exemption can explain it.
+    /// `passed` and `failed` are always clear. `unproven` is clear only if removing the exemption may have caused it.
     func isAnswered(by verdict: Verdict) -> Bool {
         if verdict.result != .unproven { return true }
-        // Any exemption may avoid a check of data that the drill cannot see.
+        // Some data could not be checked. The exemption may exist to skip that check.
         if verdict.cause == .notSeen { return true }
         switch self {
         case .once, .mayDiffer:
             return false
         case .skipBadNight:
-            // The variant may be skipped because its fault cannot be injected or confirmed.
+            // The variant's fault could not be injected or confirmed. That may be why the manifest skips it.
             return verdict.cause == .fault || verdict.cause == .notConfirmed
         case .skipRestart:
-            // Only a case without this exemption reboots the lab.
+            // The reboot was unproven, and `skipRestart` would have skipped it.
             return verdict.cause == .restart
         }
     }
 
-    /// Records in the plan that the case runs without this exemption, and removes a `once` rule from the section.
+    /// Marks the plan as a run without this exemption.
+    ///
+    /// A `once` rule is part of the section, so it is removed here.
     func apply(to plan: inout DrillPlan) {
         plan.mutation = "without \(name)"
         if case .once(let line) = self { plan.section = plan.section.removingOnce(at: line) }
     }
 
-    /// Returns the scenario without this exemption; only `mayDiffer` and `skipRestart` are stored in a scenario.
+    /// Removes a `mayDiffer` or `skipRestart` exemption from the scenario; the other kinds are not stored there.
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if case .mayDiffer(let entry, _) = self { scenario.rules?.mayDiffer.removeAll { $0 == entry } }

@@ -65,11 +65,12 @@ extension Mutation: Alteration {
         }
     }
 
-    /// Returns the scenario as this mutation needs it: without its fault, or without the required notice of lost data.
+    /// Returns the scenario, adjusted for this mutation.
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if self == .faultOff { scenario.fault = scenario.fault.switchedOff }
-        // An empty section cannot print a notice. If the case failed for that alone, it would hide a lab that heals itself.
+        // An empty section cannot print a notice about lost writes, so none is required.
+        // The case must fail because the lab stays broken.
         if self == .emptySection { scenario.lossNotice = nil }
         return scenario
     }

@@ -50,7 +50,7 @@ public struct MutationReport: Sendable, Encodable {
         public let finding: Need
         /// The case that failed or was unproven without the step; nil if all cases passed.
         public let `case`: String?
-        /// Why the case in ``case`` failed or was unproven without the step; nil if all cases passed.
+        /// Why a case did not pass without the step; nil if all cases passed.
         public let reason: String?
 
         /// Decides whether a step is needed, from the verdicts of the cases that were run without it.

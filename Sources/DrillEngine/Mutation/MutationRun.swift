@@ -6,8 +6,8 @@ import Synchronization
 
 /// Mutation testing for a runbook: runs a drill with an empty section, without its fault, and without each step.
 ///
-/// The verdicts of these runs are saved separately from normal verdicts. An interrupted mutation run can resume from them.
-/// The gate also reads them, if it requires proof that a drill fails with an empty section.
+/// Their verdicts are saved apart from normal ones, and let an interrupted run resume.
+/// The gate may read them too, as proof that a drill fails with an empty section.
 public final class MutationRun: Sendable {
     /// The kinds of mutation.
     public enum Part: String, Sendable, CaseIterable {
@@ -23,7 +23,7 @@ public final class MutationRun: Sendable {
     private struct Progress {
         /// The number of mutations that have a verdict, including verdicts from an earlier run.
         var done = 0
-        /// The number of mutations that this process has run itself, without those that an earlier run has answered.
+        /// The number of mutations that this process has run; reused verdicts do not count.
         var drilled = 0
         /// The total number of mutations to run, at most; it goes down when some of them turn out to be unnecessary.
         var maximumTotal = 0
@@ -83,7 +83,7 @@ public final class MutationRun: Sendable {
     /// Pairs each case with each selected control: the run as written, with an empty section, or without the fault.
     private func plannedControls() -> [(mutation: Mutation, one: DrillCase)] {
         var mutations: [Mutation] = []
-        // The steps can be tested only if the unchanged case passes, so that run is their control.
+        // Testing the steps requires a case that passes as written, so that run is added too.
         if parts.contains(.steps) { mutations.append(.none) }
         if parts.contains(.empty) { mutations.append(.emptySection) }
         if parts.contains(.fault) { mutations.append(.faultOff) }
@@ -162,9 +162,9 @@ public final class MutationRun: Sendable {
         return casesOfExemption
     }
 
-    /// Runs the unchanged case of each exemption's first trial, so that its verdict is in the cache.
+    /// Runs cases as written in advance, and caches their verdicts.
     ///
-    /// The exemptions are then tested at the same time. With an empty cache, several of them would run the same case.
+    /// Otherwise two exemptions could both start the same case, because they are tested in parallel.
     private func cacheFirstUnchangedVerdicts(for casesOfExemption: [Exemption: [DrillCase]]) async throws {
         var firstCases: Set<DrillCase> = []
         for (exemption, cases) in casesOfExemption {
@@ -199,7 +199,7 @@ public final class MutationRun: Sendable {
         -> (finding: MutationReport.StepResult.Need, reason: String)?
     {
         let without = try await verdict(of: exemption, in: trial.without)
-        // The exemption cannot improve a pass that has no warning, so the second run is skipped then.
+        // A clean pass without the exemption shows no need for it, so the run with it is skipped.
         if without.result == .passed, without.warnings == nil { return nil }
 
         let with = try await asWritten(trial.asWritten)
@@ -210,12 +210,14 @@ public final class MutationRun: Sendable {
         return nil
     }
 
-    /// Explains why two runs, which have not shown that an exemption is needed, do not show the opposite either.
+    /// Explains why a trial leaves open whether an exemption is needed.
+    ///
+    /// Call this only if the trial has not shown a need.
     ///
     /// - Parameters:
-    ///   - without: The verdict of the run without the exemption.
-    ///   - asWritten: The verdict of the run with the exemption.
-    /// - Returns: Nil if the runs give no reason to keep the exemption.
+    ///   - without: The verdict without the exemption.
+    ///   - asWritten: The verdict with the exemption.
+    /// - Returns: Nil if the trial gives no reason to keep the exemption.
     private static func whyUnproven(_ exemption: Exemption, without: Verdict, asWritten: Verdict) -> String? {
         if without.result == .passed { return nil }
         if asWritten.result == .passed { return without.reason }
@@ -251,7 +253,7 @@ public final class MutationRun: Sendable {
 
     /// Returns the plan of a case or of a bad-night variant, with the alteration applied.
     private func plan(of one: DrillCase, with alteration: some Alteration) throws -> DrillPlan {
-        // A variant has no plan of its own, so it starts from the plan of its plain case.
+        // A bad-night variant has no plan of its own. It uses the plan of its original case, `one.plain`.
         var plan = try fixture.environment.plan(drill: one.drill, case: one.plain.name)
         plan.caseName = one.name
         plan.variant = one.variant

@@ -5,8 +5,8 @@ import Operator
 extension CaseRecord {
     /// Copies the lines `sandbox warning: …` and `sandbox note: …` from the output of the steps into the verdict.
     ///
-    /// The sandbox prints such a line if an Ansible command had easier conditions than in production. For example, the
-    /// command may have found its inventory only because the sandbox supplies it.
+    /// Such a line says that an Ansible command had help that production would not give. For example, the sandbox supplied
+    /// its inventory.
     mutating func addSandboxRemarks(of outcome: SectionOutcome) {
         // After a restore of a production backup, the output may contain real data, which must not reach the verdict.
         guard !mayQuoteBackup else { return }

@@ -14,6 +14,7 @@ struct Apply: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let servicesBefore = try await servicesIfLimitsAreIgnored(in: lab)
         recordAllowedOutage(in: lab, &record)
+        // Log the start of the change. It takes the place of a drill's fault.
         record.injected = try lab.mark(
             .inject(
                 .init(
@@ -21,6 +22,7 @@ struct Apply: Phase {
                     detail: change.summary)))
         lab.probing.start(in: lab, judging: record.change?.clientProbes ?? [])
         try await checkThatChangeApplies(in: lab, &record)
+        // The change may have created secrets, which the logs must hide.
         lab.learnSecrets()
         try await checkHealth(of: lab, &record)
         await lab.probing.stop(in: lab, &record)
@@ -31,10 +33,10 @@ struct Apply: Phase {
 
     /// Records how long a store may refuse writes during the change.
     ///
-    /// On slow machines, a client pauses longer between two writes. That extra time must not count as an outage. For
-    /// example, on machines that are 4 times slower, a pause of 2 s would have been 0.5 s. So 1.5 s of it are extra.
+    /// A client's longer pauses on slow machines do not count as an outage.
     private func recordAllowedOutage(in lab: CaseLab, _ record: inout CaseRecord) {
         record.ledger.allowedOutage = change.allowedOutage.seconds
+        // On machines that are 4 times slower, 3/4 of each pause is extra.
         let extraShare = 1 - 1 / Double(lab.slowdown)
         for client in lab.system.stores.clients {
             let pauseSeconds = Double(client.interval) / 1000
@@ -42,7 +44,7 @@ struct Apply: Phase {
         }
     }
 
-    /// Applies the change, and records whether that has succeeded as the check "applied".
+    /// Runs the check "applied", which fails if the change cannot be applied.
     private func checkThatChangeApplies(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         try await lab.check("applied", of: change, isAStep: true, &record) { record in
             let unappliedFiles = try await lab.apply(change, timings: timings, record)
@@ -52,12 +54,16 @@ struct Apply: Phase {
         }
     }
 
-    /// Waits until the probes succeed and each store accepts a write, and records the result as the check "healthy".
+    /// Runs the check "healthy": the probes must succeed, and each store must accept a write.
     private func checkHealth(of lab: CaseLab, _ record: inout CaseRecord) async throws {
         try await lab.check("healthy", of: change, &record) { record in
             let began = lab.now
-            let seen = try await awaitHealth(of: lab, record).mapValues(record.shown)
+            let probeOutputs = try await awaitHealth(of: lab, record)
+            // `shown` hides an output if it may contain data from production.
+            let seen = probeOutputs.mapValues(record.shown)
+            // Wait until each store accepts a new write.
             try await lab.clients.getThrough(since: lab.now)
+            // Log that the lab is healthy again.
             try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
             return seen.inOneLine
         }
@@ -91,14 +97,14 @@ struct Apply: Phase {
         do {
             return try await watch.during { try await system.becomesHealthy(within: change.settling) }
         } catch is Hopeless {
-            // The watch has only ended the wait early. The probes decide once more, and their error lists all problems.
+            // A service is broken for good. Run the probes once more, because their error lists all problems.
             return try await system.becomesHealthy(within: .zero)
         }
     }
 
     /// Returns a watch that throws `Hopeless` as soon as a service is certain to stay broken.
     ///
-    /// It counts all crashes since the change began, except those of services that kept crashing before.
+    /// Crashes count from the start of the change. A service is ignored if it already kept crashing before.
     private func watchForBrokenServices(of system: any ProbedSystem, at now: Double, _ record: CaseRecord)
         -> HopeWatch
     {
@@ -142,15 +148,14 @@ struct KeepRunning: Phase {
     let cause = Verdict.Cause.check
     let change: any AppliedChange
 
-    /// Watches the services for crashes, and records the result as the check "stays healthy".
-    ///
-    /// If the watch had to wait, the probes must succeed again afterwards.
+    /// Runs the check "stays healthy", which fails if a service crashes.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         try await lab.check("stays healthy", of: change, &record) { record in
             try await WatchCrashes(watchesNew: true).run(in: lab, &record)
             let dead = record.crashes.dying + record.crashes.down
             guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
             guard record.crashes.didWait else { return "nothing has been restarted in the last 30 s" }
+            // Time has passed while the services were watched, so run the probes again.
             _ = try await lab.system.becomesHealthy(within: change.settling)
             return "what was restarted keeps running"
         }
@@ -160,11 +165,11 @@ struct KeepRunning: Phase {
 extension CaseLab {
     /// Applies the change, and returns the changed files that could not take effect in the lab.
     ///
-    /// If the lab holds data from a backup of production, that data must not leak. Downloads are then blocked, and the
-    /// progress messages, which may quote the data, go to `backupOutput`.
+    /// Data from a backup of production must not leak. So a lab with such data gets no downloads.
     fileprivate func apply(_ change: any AppliedChange, timings: Timings, _ record: CaseRecord) async throws
         -> [Verdict.ChangeReport.UnappliedFile]
     {
+        // Progress lines may quote that data. If they are withheld, they go to `backupOutput`.
         let isWithheld = record.withholdsOutput
         if isWithheld { say("\(change.summary) …") }
         return try await change.apply(
@@ -172,14 +177,12 @@ extension CaseLab {
             progress: BringUp(timings: timings) { line in isWithheld ? backupOutput.add(line) : say(line) })
     }
 
-    /// Runs `body` as a named check of a change, and records its result; does nothing if an earlier check has failed.
-    ///
-    /// An error in `body` fails the check. A `DrillEnding` or an `EvidenceError` is thrown again instead, because it is an
-    /// error of this program, and not of the change.
+    /// Runs one check of a change and records its result, unless an earlier check has failed.
     ///
     /// - Parameters:
-    ///   - isAStep: Whether `body` applies the change, and does not only observe the lab.
-    ///   - body: Returns a description of what it has observed.
+    ///   - isAStep: True if `body` applies the change; false if it only observes the lab.
+    ///   - body: Returns what it has observed, or throws to fail the check.
+    /// - Throws: A `DrillEnding` or an `EvidenceError` from `body`. The change is not to blame for these.
     fileprivate func check(
         _ name: String, of change: any AppliedChange, isAStep: Bool = false, _ record: inout CaseRecord,
         _ body: (inout CaseRecord) async throws -> String
@@ -201,7 +204,9 @@ extension CaseLab {
         }
     }
 
-    /// Records that a check has failed; the record gets no output of the lab if that may quote a backup of production.
+    /// Records a failed check with its error.
+    ///
+    /// The lab's output is left out if it may contain data from production.
     private func addFailedCheck(_ name: String, with error: any Error, to record: inout CaseRecord) {
         backupOutput.show("\(name): \(error)")
         let errorWithoutOutput = (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords

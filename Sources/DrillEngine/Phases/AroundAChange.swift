@@ -3,21 +3,21 @@ import Judges
 import Machines
 import Surveys
 
-/// Writes the rules for judging a change into the record.
+/// Records the rules for judging a change.
 struct BeginChange: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
     let sections: [String: String]
-    /// Whether the losses that the user has allowed with `--may-differ` are still allowed; an allowed outage always is.
+    /// Whether the user's `--may-differ` entries still allow a loss of data.
     ///
-    /// False if the change is applied twice: those losses happen the first time, and the second time must lose nothing more.
+    /// False when the change is applied a second time, which must lose nothing more.
     let keepsDeclarations: Bool
 
-    /// Writes the rules and the facts that are known before the change is applied into the record.
+    /// Records the rules, and what is known about the change in advance.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.rules = change.rules
         if !keepsDeclarations {
-            // Of all that the user has allowed to differ, only an outage stays allowed.
+            // Keep only the entries that allow an outage.
             record.rules?.mayDiffer.removeAll { entry in DeclaredOutage(entry) == nil }
         }
         record.change = change.newRecord
@@ -28,7 +28,7 @@ struct BeginChange: Phase {
 
 /// Lets apt find the packages that only the change installs.
 ///
-/// This phase runs before the first survey, so that what it alters in the lab does not count as an effect of the change.
+/// This phase runs before the first survey, so the change is not blamed for its effects.
 struct OfferPackages: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
@@ -43,31 +43,31 @@ struct OfferPackages: Phase {
     }
 }
 
-/// Records how the base behaves without the change, which was measured in another sandbox.
+/// Records what another sandbox has measured on the lab without the change.
 struct AddUnchangedLab: Phase {
     let cause = Verdict.Cause.start
     let explainsFailure = true
     let base: UnchangedLab
 
-    /// Copies the base's quiet runs, and what its scheduled jobs save, into the record.
+    /// Records the base's quiet runs, and the data that its scheduled jobs have saved.
     ///
-    /// If it is not known what the jobs save, the case becomes unproven.
+    /// If that data is unknown, the case is unproven.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.survey?.plainRuns = base.plainRuns
         do { record.change?.savedBefore = try base.saved.get() } catch { record.doubts.append(error) }
     }
 }
 
-/// Takes the survey with which the changed lab is later compared, before the clients start to write.
+/// Surveys the lab before the change, and before the clients start to write.
 ///
-/// If a drill restores data before the change, this phase runs before and after that drill. The second survey is used.
+/// If a drill restores data first, this phase runs again after that drill. The new survey replaces the old one.
 struct SurveyBase: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
 
     /// Surveys the lab before the change, and meanwhile finds out which machines already refuse an SSH login.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        // The record already has a survey if a drill has just restored data. Comparing the two shows what it has restored.
+        // If a drill has just restored data, the record still holds the survey from before that restore.
         let beforeRestore = record.survey.take()?.before
         guard let system = lab.system as? any SurveyedSystem else { return }
         async let refusedLogins = change.refusedLogins(in: system.sandbox)
@@ -82,7 +82,7 @@ struct SurveyBase: Phase {
     }
 }
 
-/// Surveys the lab after a change; after a failed change, the survey shows how much was applied.
+/// Surveys the lab after a change, even if the change has failed halfway.
 struct SurveyChange: Phase {
     let cause = Verdict.Cause.check
     let explainsFailure = true
@@ -99,15 +99,16 @@ struct SurveyChange: Phase {
         }
     }
 
-    /// Finds out where the lab's files came from, such as a playbook or a backup job, to tell settings from data.
+    /// Finds out what created the lab's files, such as a playbook or a backup job.
     ///
-    /// If the change is applied twice, the files that it has installed also count as settings.
+    /// The survey uses this to tell settings from data.
     private func originsOfFiles(surveyedAs first: LabSurvey, in lab: CaseLab, _ record: CaseRecord) throws
         -> Origins
     {
         var origins = try change.origins(of: first, in: lab.system.sandbox)
         origins.backups = record.change?.savedBefore?.copies ?? [:]
         let isAppliedTwice = record.draft.badNight?.variant == Verdict.ChangeVariant.appliedTwice.rawValue
+        // The change has already run once, so the files that it installed count as settings too.
         return isAppliedTwice ? origins.afterTheChange : origins
     }
 }
@@ -130,7 +131,9 @@ struct LogIn: Phase {
     }
 }
 
-/// Runs the scheduled jobs after a change; the clients must have ended, because a job may stop a service.
+/// Runs the scheduled jobs after a change.
+///
+/// Stop the clients first, because a job may stop a service.
 struct RunJobs: Phase {
     let cause = Verdict.Cause.backup
     let jobs: any ScheduledJobs
@@ -144,9 +147,9 @@ struct RunJobs: Phase {
     }
 }
 
-/// Checks that a change lasts, by rebooting the machines if the change calls for that.
+/// Checks that a change survives a reboot, if it needs that check.
 ///
-/// Without a reboot, the lab is surveyed again if scheduled jobs have run, or if restarted services had to be watched.
+/// If there is no reboot, the lab may get another survey instead.
 struct RebootOrSurvey: Phase {
     let cause = Verdict.Cause.survey
     let change: any AppliedChange
@@ -156,10 +159,11 @@ struct RebootOrSurvey: Phase {
         guard wasSurveyedAfterChange else { return }
         let hasAppliedNothing = record.change?.appliesNothing == true
         if !hasAppliedNothing {
-            // `Reboot` decides by itself whether the change calls for a reboot.
+            // `Reboot` does nothing if this change needs no reboot.
             try await Reboot(timeout: change.settling).run(in: lab, &record)
         }
         let hasRunJobs = record.change?.savedAfter?.jobs.isEmpty == false
+        // The lab may have changed while jobs ran, or while the case waited for crashes.
         let mayHaveChangedSinceSurvey = record.crashes.didWait || hasRunJobs
         if record.rebooted != nil {
             try await LogIn(change: change).run(in: lab, &record)
@@ -170,14 +174,14 @@ struct RebootOrSurvey: Phase {
 }
 
 extension CaseRecord {
-    /// Runs `body`; if it throws, records a doubt instead of ending the case, so that the other checks can go on.
+    /// Runs `body`, and turns its error into a doubt, so that the other checks can go on.
     ///
-    /// A doubt is a reason why the case is unproven. Its text is `words`, followed by the error.
+    /// A doubt makes the case unproven. Its text is `message`, followed by the error.
     mutating func doubting(
-        _ cause: Verdict.Cause, _ words: String, _ body: (inout CaseRecord) async throws -> Void
+        _ cause: Verdict.Cause, _ message: String, _ body: (inout CaseRecord) async throws -> Void
     ) async throws {
         do { try await body(&self) } catch  where !Task.isCancelled {
-            doubts.append(.unproven(cause, "\(words): \(error)"))
+            doubts.append(.unproven(cause, "\(message): \(error)"))
         }
     }
 }

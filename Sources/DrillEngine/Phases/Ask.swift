@@ -3,18 +3,19 @@ import Judges
 import Questions
 import Surveys
 
-/// Sends the lab the requests that it has answered before the change or the fault, and records the new answers.
+/// Repeats the requests from before the change or the fault, and records the lab's new answers.
 ///
-/// A request, such as one for a web page, may change data, such as a counter of visits. So this phase comes after the last
-/// survey, unless the requests are known to change no data.
+/// A request may change data, such as a visit counter. Such requests are only sent after the last survey.
 struct Ask: Phase {
     let cause = Verdict.Cause.answers
     /// The requests with the base's answers, or the reason why they are not known.
     let base: Result<Specification, Objection>
-    /// Whether a survey may still follow this phase; the requests are then only sent if they are known to change no data.
+    /// Whether a survey may follow this phase.
+    ///
+    /// If so, the phase is skipped unless its requests are known to change no data.
     var isEarly = false
 
-    /// The last `Ask` phase runs even if the change has failed, because the answers may show more than a failed probe does.
+    /// True for the last `Ask` phase: it runs even after a failed change, to show what is broken.
     var explainsFailure: Bool { !isEarly }
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
@@ -39,16 +40,13 @@ struct Ask: Phase {
         }
     }
 
-    /// Whether a survey may still follow, and the requests may change data that it compares.
+    /// Whether the requests might change data before a later survey reads it.
     private var mayDisturbLaterSurvey: Bool {
         let areRequestsHarmless = (try? base.get().leavesNoTrace) == true
         return isEarly && !areRequestsHarmless
     }
 
-    /// Returns a function that decides whether to wait for a request that worked in `base` and no longer does.
-    ///
-    /// Waiting is useless if a check has already failed, if the request differed in the same way when it was sent before,
-    /// or if the user has allowed the answer to differ.
+    /// Returns a function that decides whether to wait for a wrong answer to become right.
     private func ruleForWaiting(comparedWith base: Specification, _ record: CaseRecord) -> (AnswerDifference)
         -> Bool
     {
@@ -57,10 +55,10 @@ struct Ask: Phase {
         let knownDifferences = earlierRounds.flatMap { round in
             AnswerComparison(of: round.answers, with: base.answers).differences
         }
-        let isHealthy = record.holds
+        let noCheckHasFailed = record.holds
         return { difference in
-            isHealthy && !knownDifferences.contains(difference)
-                && difference.entries(among: allowedByUser).isEmpty
+            let isNew = !knownDifferences.contains(difference)
+            return noCheckHasFailed && isNew && difference.entries(among: allowedByUser).isEmpty
         }
     }
 }
@@ -79,10 +77,11 @@ struct AskAfterRecovery: Phase {
         else { return }
         let mayAnswerDifferently = survey.hasOtherSetUp(by: rules) || survey.hasOtherPermissions(by: rules)
         guard mayAnswerDifferently else { return }
+        // Get the correct answers from the cache, or from a healthy lab in a second sandbox.
         let base = try await Result.ofBase { try await quietRuns.specification(in: .beside, say: lab.say) }
         let earlierDoubts = record.doubts
         try await Ask(base: base).run(in: lab, &record)
-        // If `profile.yml` has a `schema` below 4, these requests must not affect the result.
+        // These requests affect the verdict only from `schema: 4` of `profile.yml` on.
         let mayAffectResult = rules.accountsForDamage
         if !mayAffectResult { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
     }
@@ -97,7 +96,9 @@ struct AskAfterRecovery: Phase {
 }
 
 extension Result<Specification, Objection> {
-    /// Runs `ask` to get the base's answers, and returns any error as `.failure`, because the other checks can still go on.
+    /// Runs `ask` to get the base's answers.
+    ///
+    /// An error becomes `.failure`, so that the other checks can go on.
     static func ofBase(_ ask: () async throws -> Specification) async throws -> Self {
         do { return .success(try await ask()) } catch  where !Task.isCancelled {
             return .failure(.unproven(.answers, "the healthy lab could not be asked: \(error)"))

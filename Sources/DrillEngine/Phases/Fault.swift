@@ -55,9 +55,9 @@ struct Inject: Phase {
     /// - Parameter moment: The time of the fault, in seconds since the start of the case.
     private func allowedLoss(at moment: Double, _ record: CaseRecord) -> [String: Double] {
         var seconds = fault.allowedLoss
-        // A store in `discards` may lose the writes between the fault and the restore, but none from before the fault.
+        // The restore of these stores discards the writes made after the fault. They may lose 0 s from before it.
         for store in record.rules?.discards ?? [] where seconds[store] == nil { seconds[store] = 0 }
-        // A store whose replica lags may lose its last writes. Any write since the start of the case may be among them.
+        // A lagging replica may lack any write of this case, so allow all the time up to the fault.
         for store in record.rules?.lagging ?? [] { seconds[store] = moment }
         // A store that is restored from the backup may lose the writes since that backup.
         for store in backup?.stores ?? [] { seconds[store] = record.backedUp.map { moment - $0 } }
@@ -77,7 +77,7 @@ struct Confirm: Phase {
 
     /// Checks that the fault has taken effect, and records that.
     ///
-    /// A relapse is a second fault in the middle of the recovery. It goes only into the journal, and not into the record.
+    /// A relapse (a second fault during the recovery) is only confirmed and written to the journal.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let seen = try await provingNothing(.notConfirmed, "the fault was not confirmed") {
             try await fault.confirm()
@@ -93,7 +93,7 @@ struct Confirm: Phase {
         try await workBeforeSection(confirmedAt: moment, in: lab, &record)
     }
 
-    /// Does what must happen in the damaged lab before the section begins; none of it counts as recovery time.
+    /// Inspects the damage, and takes the late backup if there is one; this does not count as recovery time.
     private func workBeforeSection(confirmedAt moment: Double, in lab: CaseLab, _ record: inout CaseRecord)
         async throws
     {
@@ -109,7 +109,7 @@ struct Confirm: Phase {
         async throws
     {
         if let injected = record.injected {
-            // Tell the clients to try each store now, so that they do that while `trace` reads the files.
+            // Let the clients try a write to each store. Meanwhile, `trace` records the state of the files.
             try lab.clients.prompt(since: moment)
             await lab.trace(\.afterFault, &record)
             try await lab.clients.tryEveryStore(broken: injected, since: moment) { lab.now }

@@ -1,10 +1,10 @@
 import Evidence
 import Judges
 
-/// Breaks and recovers the lab a first time, if the case is a variant in which the same fault strikes twice.
+/// Runs the first fault and recovery of a case whose fault strikes twice.
 ///
-/// The ordinary case already judges this first recovery, so here it only has to finish. The second recovery is compared with
-/// the lab before the first fault, because it may replace things that the first recovery left behind.
+/// This recovery only has to finish, because the ordinary case already judges it. The second recovery may replace what
+/// the first one left behind. So it is compared with the lab before both faults.
 struct FirstStrike: Phase {
     let cause = Verdict.Cause.fault
     let scenario: Scenario

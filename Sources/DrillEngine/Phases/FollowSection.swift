@@ -44,7 +44,7 @@ struct FollowSection: Phase {
         player.bindings = plan.bindings
         player.slips = plan.slips
         if record.withholdsOutput { player.backupOutput = lab.backupOutput }
-        // Redundant stores must accept writes while a machine is broken. Check that before the operator repairs the machine.
+        // Redundant stores must accept writes while a machine is broken, so check them before its repair.
         player.beforeTouchingMachines = { [fault] in
             try await Self.requireWrites(to: fault?.survivors ?? [], since: confirmed, in: lab)
         }
@@ -69,11 +69,9 @@ struct FollowSection: Phase {
         try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
     }
 
-    /// Whether a case whose section must print a notice about lost writes has certainly lost some.
-    ///
-    /// A lab that is written in Swift requires a notice only for a loss. A manifest can require any message, so there a
-    /// loss is certain only if the case goes back to a backup.
+    /// Whether writes are certainly lost, given that the case requires a loss notice.
     private func isLossCertain(in lab: CaseLab, _ record: CaseRecord) -> Bool {
+        // A lab written in Swift requires the notice only after a real loss. A manifest may require it for any reason.
         let isFromManifest = lab.system is any ProbedSystem
         let hasTakenBackup = record.backedUp != nil
         return !isFromManifest || hasTakenBackup
@@ -105,7 +103,7 @@ struct FollowSection: Phase {
         }
     }
 
-    /// Waits until each of these stores has acknowledged a write that was sent after the fault was confirmed.
+    /// Fails the case unless each of `stores` accepts a write after `confirmed`, the time of the fault's confirmation.
     private static func requireWrites(to stores: Set<String>, since confirmed: Double, in lab: CaseLab)
         async throws
     {
@@ -158,12 +156,11 @@ extension SectionPlayer {
         record.section.humanSeconds += outcome.humanMinutes * 60
     }
 
-    /// Explains that the last step has failed because the sandbox lacks something that production has; otherwise nil.
-    ///
-    /// This excuse needs `schema: 4` or higher in the manifest. It does not apply if the section was altered on purpose,
-    /// because the step that installs the missing thing may have been left out.
+    /// Returns what the sandbox lacked for the failed last step; nil if the sandbox is not to blame.
     private func lackOfSandbox(shownBy outcome: SectionOutcome, _ record: CaseRecord) async -> Explanation? {
+        // This needs `schema: 4` or higher in the manifest.
         let rulesAllowExcuse = record.rules?.accountsForDamage == true
+        // A section that was altered on purpose may have lost the step that installs the missing thing.
         let isSectionAltered = record.draft.mutation != nil
         guard rulesAllowExcuse, !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
         return await (system as? any ProbedSystem)?.lack(shownBy: lastStep)

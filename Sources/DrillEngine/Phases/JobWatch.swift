@@ -2,8 +2,6 @@ import Judges
 import Surveys
 
 /// Surveys the lab between its scheduled jobs, to find out which job has destroyed data.
-///
-/// A survey takes seconds. So a series of jobs that the change did not touch gets only one survey, after its last job.
 private actor JobWatch {
     private let system: any SystemUnderTest
     private let record: CaseRecord
@@ -16,11 +14,10 @@ private actor JobWatch {
         self.record = record
     }
 
-    /// Surveys the lab after a job, and returns whether it did.
-    ///
-    /// A survey takes seconds. So it is put off if the change did not touch this job, and the next job is not new.
+    /// Surveys the lab after a job, and records any new damage; returns false if the survey was skipped.
     func check(after job: EndedJob) async -> Bool {
         let isUnchanged = existsInBase(job.id) && !job.readsChangedFile
+        // A survey takes seconds. So several unchanged jobs in a row share one survey.
         if isUnchanged, let next = job.next, existsInBase(next) {
             unsurveyed.append(job.id)
             return false
@@ -37,9 +34,9 @@ private actor JobWatch {
         record.change?.savedBefore?.jobs.contains { $0.id == id } == true
     }
 
-    /// Surveys the lab, and returns the differences from the first survey that no earlier survey has found.
+    /// Surveys the lab, and returns only the differences that were not found before.
     ///
-    /// If the survey fails, the result is empty, and the next survey finds the same damage.
+    /// If the survey fails, the result is empty. The next survey can still find the damage.
     private func newDifferences() async -> [SurveyComparison.ItemFinding] {
         guard let survey = record.survey, let rules = record.rules,
             let system = system as? any SurveyedSystem,

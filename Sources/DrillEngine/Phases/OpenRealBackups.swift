@@ -3,14 +3,14 @@ import Judges
 
 /// The backup files from production that a case restores.
 package struct RealBackups: Sendable {
-    /// The name of the Git setting with which the operator asks to see output that may quote these backups.
+    /// The name of the Git setting that shows the lab's output, even though it may contain production's data.
     package static let outputSetting = CaseRecord.outputSetting
 
     let files: [Verdict.Backup]
     /// Whether the operator wants to see what commands print, and the machines' logs.
     let keepsOutput: Bool
 
-    /// Creates the list of backups; `keepsOutput` says whether the operator wants to see output that may quote them.
+    /// Creates the list of backups; with `keepsOutput`, the operator may see the lab's output.
     package init(files: [Verdict.Backup], keepsOutput: Bool) {
         self.files = files
         self.keepsOutput = keepsOutput

@@ -7,7 +7,7 @@ import Judges
 protocol Phase: Sendable {
     /// The cause that the verdict names if the phase throws an error that is not an `Objection`.
     var cause: Verdict.Cause { get }
-    /// Whether the phase runs even after an applied change has failed a check, because the phase may show the reason.
+    /// Whether this phase helps to explain a failed change, and so still runs after the failure.
     var explainsFailure: Bool { get }
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws
@@ -32,7 +32,7 @@ extension CaseLab {
     }
 }
 
-/// Runs work that is not part of the recovery; an error in it makes the case unproven, with `words` before the error.
+/// Runs `body`, and turns its error into the verdict `unproven`, with the reason "<words>: <error>".
 func provingNothing<Value>(_ cause: Verdict.Cause, _ words: String, ifThrowing body: () async throws -> Value)
     async throws -> Value
 {

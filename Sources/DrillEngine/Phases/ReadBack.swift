@@ -12,24 +12,22 @@ struct ReadBack: Phase {
         if occasion == .recovered { lab.say("reading every write back") }
         try await lab.clients.end()
         do { try await lab.clients.readBack() } catch {
-            // A failed reading has already written to the clients' journal, and the verdict's counts must match that.
-            // `WindUp` reads the stores again only if the record has no reading. After a reboot it already has one, so
-            // the partial reading must be recorded here.
+            // Record the partial reading, so that the verdict's counts match the clients' journal.
+            // This is needed only after a reboot. Before one, `WindUp` makes up for a failed reading.
             if occasion == .booted { try? Self.recordReading(.broken, in: lab, &record) }
             throw error
         }
         try Self.recordReading(occasion, in: lab, &record)
     }
 
-    /// Saves the result of reading the stores: a copy of the clients' journal goes into the record.
-    ///
-    /// The numbers of acknowledged and lost writes of each store also go into the case's journal, which is a separate file.
+    /// Records which writes the clients have found in the stores.
     static func recordReading(_ occasion: LedgerRecord.Occasion, in lab: CaseLab, _ record: inout CaseRecord)
         throws
     {
         let reading = try LedgerRecord.Reading(
             occasion, at: lab.now, of: Data(contentsOf: lab.clients.journal))
         record.ledger.readings.append(reading)
+        // Write each store's counts, such as its lost writes, to the case's journal.
         let accountOfEachStore = LedgerCheck.all(in: record).last?.accounts ?? []
         for account in accountOfEachStore {
             try lab.mark(.ledger(.init(account)))

@@ -7,7 +7,7 @@ struct Reboot: Phase {
     let cause = Verdict.Cause.restart
     /// How long the lab's services may take to start after the boot.
     let timeout: Duration
-    /// The phase that checked the recovery, whose checks are repeated after the boot; nil for an applied change.
+    /// The drill's `Settle` phase, for repeating its checks after the boot; nil in `drillctl apply`.
     var settling: Settle?
 
     /// Reboots the machines and checks the lab again, or notes in the verdict why the reboot is left out.
@@ -59,7 +59,7 @@ struct Reboot: Phase {
     {
         let began = lab.now
         do { try await body() } catch let error where isBlamedOnBoot(error) {
-            // For an applied change, the reason quotes the broken services. The error of a failed unit already does that.
+            // In `drillctl apply`, add details about the broken services. If a systemd unit has failed, `error` has them.
             let isAppliedChange = record.change != nil
             let hasUnitFailed = (error as? FailedBoot)?.isTimeout == false
             if isAppliedChange, !hasUnitFailed {
@@ -71,7 +71,7 @@ struct Reboot: Phase {
         }
     }
 
-    /// Whether an error is the booted lab's failure, and not an interruption or an error of this program.
+    /// Whether the reboot is to blame for an error; false for an interruption, or for an error of this program.
     private func isBlamedOnBoot(_ error: any Error) -> Bool {
         let isOfThisProgram = error is DrillEnding || error is BoundaryError || error is EvidenceError
         return !Task.isCancelled && !isOfThisProgram

@@ -1,15 +1,15 @@
 import Evidence
 import Judges
 
-/// Runs a drill's case before a change, so that the change is applied to the data that the drill's section restores.
+/// Restores the lab's data with a drill, so that a change can then be applied to the restored data.
 ///
-/// The restore only has to finish here. How well it works is judged when the drill runs by itself.
+/// The restore only has to finish. Its quality is not judged here.
 struct RestoreFirst: Phase {
     let cause = Verdict.Cause.start
     let one: DrillCase
     let plan: DrillPlan
 
-    /// Runs the drill's case with a record of its own; if the case does not restore the lab, the change is unproven.
+    /// Runs the drill that restores the lab; if it does not succeed, the change is unproven.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let lab = try lab.forFirstRound()
         let scenario = try lab.system.scenario(of: one)
@@ -29,7 +29,7 @@ struct RestoreFirst: Phase {
             next: "drillctl run \(one.drill)")
     }
 
-    /// Returns the phases that break the lab and restore it, without those that judge the restored data.
+    /// Returns the phases that break and restore the lab; none of them judges the restored data.
     private func phases(of scenario: Scenario) -> [any Phase] {
         let fault = scenario.fault
         return [
@@ -40,7 +40,7 @@ struct RestoreFirst: Phase {
         ]
     }
 
-    /// Copies what the change's verdict needs from the drill: its backups, notes and steps, and whether to hide output.
+    /// Copies the facts about the restore from the drill's record into the change's record.
     private func copyFactsOfRestore(from drillRecord: CaseRecord, to record: inout CaseRecord) {
         record.withholdsOutput = drillRecord.withholdsOutput
         record.section.hasBegun = drillRecord.section.hasBegun

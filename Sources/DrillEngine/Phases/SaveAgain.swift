@@ -2,14 +2,13 @@ import Evidence
 import Judges
 import Surveys
 
-/// Checks that scheduled jobs, such as backups, still save the data if a recovery has changed settings, accounts or roles.
+/// Checks that scheduled jobs, such as backups, still work after a recovery has changed settings, accounts or roles.
 ///
-/// This phase comes last, for two reasons. A job may stop a service. Also, quiet runs do not run the jobs, so they could not
-/// explain the jobs' effects to a later survey.
+/// This phase comes last, because a job may stop a service. A later survey would also see the jobs' effects as damage.
 struct SaveAgain: Phase {
     let cause = Verdict.Cause.backup
 
-    /// Records what the scheduled jobs save after a recovery that has changed settings, and what they save without a fault.
+    /// Records what the scheduled jobs save in the recovered lab, and in a healthy lab for comparison.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         // Only a manifest with `schema: 4` or higher asks for this check.
         guard let rules = record.rules, rules.accountsForDamage, record.surveysData,
@@ -24,9 +23,10 @@ struct SaveAgain: Phase {
                 "The lab's settings have changed, and only `drillctl run` checks that its jobs still save its data."
             )
         }
+        // An error in this block makes the case unproven, but does not end it.
         try await record.doubting(cause, "it is not known what the jobs save after the recovery") { record in
             let saved = try await lab.runJobs(jobs, surveyedAs: lastSurvey, &record)
-            // Without jobs there is nothing to compare. If the recovery has removed a job, the survey already reports that.
+            // Without jobs there is nothing to compare. A removed job is reported by the survey.
             guard !saved.jobs.isEmpty else { return }
             record.survey?.savedBefore = try await healthyLab.savedData(by: jobs, in: .beside) {
                 lab.say("running the scheduled jobs without the fault, to see what they save")

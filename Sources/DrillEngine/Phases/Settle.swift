@@ -16,14 +16,13 @@ struct Settle: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if !plan.isByHand { lab.say("waiting until the lab is healthy") }
         var probesSucceededAt = try await awaitRecovery(in: lab, &record)
-        // If the fault went away only after the lab was healthy, the recovery lasted until then, and is measured again.
+        // The fault has outlasted the health checks, so measure the recovery time again.
         if try await awaitEndOfFault(in: lab, &record) == .goneLate {
             probesSucceededAt = try await awaitRecovery(in: lab, &record)
         }
         // A recovery by hand has no last step, so it ends when the probes succeed.
         record.followed = record.followed ?? probesSucceededAt
-        // Each store must accept a write that was sent after the probes succeeded. This wait is usually short, because the
-        // clients kept writing during the checks above.
+        // Each store must accept a new write. This wait is usually short, because the clients are still writing.
         try await awaitWrites(since: probesSucceededAt, in: lab) { [record] in
             await lostData(in: lab, record)
         }
@@ -34,9 +33,7 @@ struct Settle: Phase {
         try await awaitWrites(since: awaitHealth(of: lab).at, in: lab) { [] }
     }
 
-    /// Waits until the fault is gone, and returns how it has ended; the case fails if the fault stays.
-    ///
-    /// If the end of the fault cannot be checked, the record gets either a note or a reason why the case is unproven.
+    /// Waits until the fault is gone, and fails the case if it stays.
     @discardableResult
     func awaitEndOfFault(in lab: CaseLab, _ record: inout CaseRecord) async throws -> FaultEnd {
         let began = lab.now
@@ -54,6 +51,7 @@ struct Settle: Phase {
         } catch let ending as DrillEnding {
             throw Objection(ending, cause: .faultRemains)
         }
+        // In these two cases, the drill could not check whether the fault is gone.
         if case .unproven(let reason) = end {
             record.doubts.append(.unproven(.faultRemains, Explanation([reason])))
         }
@@ -61,9 +59,9 @@ struct Settle: Phase {
         return end
     }
 
-    /// Excuses a folder that is still damaged if its service has moved out with all its files; returns whether it did.
+    /// Stops checking a damaged folder if its service has moved elsewhere with all its files.
     ///
-    /// The verdict then gets a note, and the folder is no longer checked.
+    /// - Returns: Whether the service has moved.
     private func excuseIfServiceHasMoved(_ remains: FaultRemains, in lab: CaseLab, _ record: inout CaseRecord)
         async -> Bool
     {
@@ -77,18 +75,18 @@ struct Settle: Phase {
         return true
     }
 
-    /// Returns the failure of a case whose fault is still there; its reason names any lost data first.
+    /// Returns the failure "the fault is still there", with a list of any lost data.
     private func objection(
         to remains: FaultRemains, after wait: Objection.Wait, in lab: CaseLab, _ record: CaseRecord
     ) async -> Objection {
         let lost = await lostData(in: lab, record)
-        // The advice is for a sign that may be misleading. Lost data shows that the fault is really there.
+        // `remains.next` is advice in case of a false alarm. If data is lost, the alarm is real.
         let advice = lost.isEmpty ? remains.next : nil
         let signs = Explanation(lost + [remains.sign], next: advice)
         return .failed(.faultRemains, "\(FaultRemains.words): \(signs)", after: wait)
     }
 
-    /// Waits until the fault is gone: a `RecheckedFault` does the waiting itself, and any other fault is asked repeatedly.
+    /// Waits until the fault is gone.
     private func endOfFault(_ record: CaseRecord) async throws -> FaultEnd {
         guard let rechecked = fault as? any RecheckedFault else {
             return try await fault?.askUntilGone(within: plan.settling) ?? .gone
@@ -106,26 +104,25 @@ struct Settle: Phase {
     private func awaitRecovery(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
         let began = lab.now
         var health = try await awaitHealth(of: lab)
-        // If the comparison with the baseline had to wait, the lab may have broken again meanwhile, especially while a
-        // person works on it. So its health is checked again.
+        // The lab may break again during the wait for its baseline. So check its health after each such wait.
         while try await hadToWaitForBaseline(lab) { health = try await awaitHealth(of: lab) }
-        // The section had to print that writes were lost, and did not. This fails the case only now, because an unhealthy
-        // lab would be the more important reason.
+        // The section did not print its warning about lost writes. This is checked after the health, which matters more.
         if let missingLossNotice = record.section.silence {
             throw Objection.failed(
                 .section, Explanation([missingLossNotice]), withoutOutput: Explanation([missingLossNotice]))
         }
         let seen = health.seen.mapValues(record.shown)
-        let healthy = try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
+        // Write to the journal that the lab is healthy again.
+        let healthyAt = try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
         lab.say(
             "healthy again" + (fault is any RecheckedFault ? "; checking that the fault is gone" : ""),
             seen: seen.inOneLine)
-        recordRecoveryTime(healthyAt: healthy, in: &record)
+        recordRecoveryTime(healthyAt: healthyAt, in: &record)
         await lab.probing.stop(in: lab, &record)
         return health.at
     }
 
-    /// Records the time since the fault, without the drill's own delays, and with the time for the manual steps.
+    /// Records the recovery time: how long it took from the fault to a healthy lab.
     private func recordRecoveryTime(healthyAt healthy: Double, in record: inout CaseRecord) {
         record.healthy = healthy
         let sinceFault = healthy - (record.injected ?? 0)
@@ -137,7 +134,7 @@ struct Settle: Phase {
     ///
     /// - Returns: What the checks have observed, and the moment at which the lab's probes succeeded.
     private func awaitHealth(of lab: CaseLab) async throws -> (seen: [String: String], at: Double) {
-        // Waiting cannot help if a probe needs a machine that is off, unless a person can still switch it on.
+        // Fail at once if a probe needs a machine that is off. In a recovery by hand, the person may still switch it on.
         if !plan.isByHand, let words = try await (lab.system as? any ProbedSystem)?.probeWithoutMachine() {
             throw Objection.failed(cause, "\(complaint): \(words)", withoutOutput: "\(complaint): \(words)")
         }
@@ -185,7 +182,7 @@ struct Settle: Phase {
         return record.survey?.compare(after, by: rules).differences.filter(\.isLostData).facts ?? []
     }
 
-    /// Surveys the lab with its data; nil if a difference in the data cannot fail this case, or if the survey fails.
+    /// Surveys the lab with its data; nil if the survey fails, or if this case does not judge data.
     private func survey(of lab: CaseLab, _ record: CaseRecord) async -> LabSurvey? {
         guard record.rules?.areEnforced == true, record.surveysData, let first = record.survey?.before else {
             return nil
@@ -193,9 +190,9 @@ struct Settle: Phase {
         return try? await (lab.system as? any SurveyedSystem)?.survey(withData: true, after: first)
     }
 
-    /// Waits until the lab matches its baseline again, and returns whether the first comparison found a difference.
+    /// Waits until the lab matches its baseline, and returns false if it matched at once.
     ///
-    /// The baseline is the recorded state of those parts of the lab that a recovery must leave as they were.
+    /// The baseline is a record of what a recovery must not change.
     private func hadToWaitForBaseline(_ lab: CaseLab) async throws -> Bool {
         guard let baseline = lab.draft.baseline else {
             throw Objection.unproven(
@@ -203,8 +200,8 @@ struct Settle: Phase {
         }
         let deadline = ContinuousClock.now + (plan.isByHand ? plan.settling : .seconds(30))
         var comparisons = 0
-        // On a busy host, one comparison may last until the deadline, and that must not look like a loss. So at least three
-        // are tried, and none is interrupted. None can hang, since each of its commands has its own timeout.
+        // On a busy host, one comparison may use up the deadline. So allow at least three, and interrupt none.
+        // A comparison cannot hang, because each of its commands has a timeout.
         func mayCheckAgain() -> Bool { comparisons < 3 || .now < deadline }
         while true {
             comparisons += 1
@@ -215,10 +212,9 @@ struct Settle: Phase {
         }
     }
 
-    /// Describes how the lab differs from its baseline, or why it could not be compared; nil if it matches.
+    /// Describes how the lab differs from its baseline; nil if it matches.
     ///
-    /// A machine may answer late, or a person may just have switched it off. So the error of a machine is thrown only if
-    /// `mayCheckAgain` returns false.
+    /// If the lab is not ready for the comparison, the result is the text of the error.
     private func difference(from baseline: any Baseline, in lab: CaseLab, mayCheckAgain: () -> Bool)
         async throws -> String?
     {
@@ -227,13 +223,14 @@ struct Settle: Phase {
         } catch let error where error is DrillError || error is NotYet {
             return "\(error)"
         } catch let error where (error is ControlError || error is MachineError) && mayCheckAgain() {
+            // The machine may be slow, or a person may just have switched it off.
             return "\(error)"
         }
     }
 }
 
 extension FaultInjector {
-    /// Asks the fault's `isGone()` until it returns true; nil from that method means that the fault has no such check.
+    /// Calls `isGone()` until it returns true, or only once if this fault has no such check.
     fileprivate func askUntilGone(within timeout: Duration) async throws -> FaultEnd {
         switch try await isGone() {
         case nil: return .noted("It was not checked whether the fault is gone, only that the lab is healthy.")

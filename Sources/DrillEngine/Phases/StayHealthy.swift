@@ -5,7 +5,7 @@ import Judges
 /// Watches the units and containers that have died since the fault or the change.
 struct WatchCrashes: Phase {
     let cause = Verdict.Cause.health
-    /// True for an applied change: services that it has started are watched too, and older crash loops are ignored.
+    /// Whether newly started services are watched too, and old crash loops are ignored; true in `drillctl apply`.
     var watchesNew = false
 
     /// Watches the services for a while, and records which of them keep crashing or stay down.

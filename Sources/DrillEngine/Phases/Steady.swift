@@ -4,18 +4,18 @@ import Judges
 import Runbooks
 import Surveys
 
-/// The verdict's reason if something goes wrong before the fault, which is not the runbook's failure.
+/// The verdict's reason for an error before the fault.
 private let unhealthy = "the lab was not healthy at the start"
 
-/// Takes the survey with which the recovered lab is later compared.
+/// Takes the first survey; the recovered lab is later compared with it.
 ///
-/// The clients have not started yet, so their writes are not in this survey. Only the ledger judges whether those are lost.
+/// The clients start after this survey. The ledger checks their writes.
 struct FirstSurvey: Phase {
     let cause = Verdict.Cause.start
     let scenario: Scenario
     let plan: DrillPlan
 
-    /// Brings the lab into the state in which the case begins, and records its survey and the quiet runs.
+    /// Prepares the lab for the case, and records the first survey.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.rules = scenario.rules
         try await provingNothing(cause, unhealthy) { try await scenario.arrange?() }
@@ -34,12 +34,10 @@ struct FirstSurvey: Phase {
     }
 
     /// Returns a survey of the lab before the fault; an error makes the case unproven.
-    ///
-    /// A sandbox may have been surveyed while it waited for its case. That survey has the data, and is used unless the
-    /// scenario has altered the lab since.
     private func firstSurvey(of system: any SurveyedSystem, in lab: CaseLab, withData: Bool) async throws
         -> LabSurvey
     {
+        // The sandbox may have been surveyed, with its data, while it waited for this case. Reuse that survey if it fits.
         let hasAlteredLab = scenario.arrange != nil
         if let early = lab.draft.earlyReading, withData, !hasAlteredLab { return early.survey }
         return try await provingNothing(cause, unhealthy) {
@@ -47,12 +45,12 @@ struct FirstSurvey: Phase {
         }
     }
 
-    /// Records which file paths the section's commands name, and where in the section they send HTTP requests.
+    /// Records the file paths and the HTTP requests that appear in the section.
     private func addPathsAndRequestsOfSection(to survey: inout SurveyRecord) {
         var paths = Targets()
         for block in plan.section.steps.flatMap(\.blocks) { paths.addPaths(in: block.script, on: nil) }
         survey.named = paths
-        // Only a plain GET has `alone`, a section with which a quiet run can repeat it.
+        // A quiet run can repeat a plain GET. For any other request, `alone` is nil.
         let requests = plan.section.requests
         survey.plainRequests = requests.filter { $0.alone != nil }.map(\.place)
         survey.otherRequests = requests.filter { $0.alone == nil }.map(\.place)
@@ -83,7 +81,7 @@ struct Steady: Phase {
         async let earlyProbes = mayProbeWhileClientsStart ? scenario.steady() : nil
         try await StartClients().run(in: lab, &record)
         let began = lab.now
-        // An error of the probes is thrown only below, where it makes the case unproven.
+        // Hold back an error of the probes. It is thrown inside `provingNothing`, which makes the case unproven.
         let earlyResult: Result<[String: String]?, any Error>
         do { earlyResult = .success(try await earlyProbes) } catch { earlyResult = .failure(error) }
         try await provingNothing(cause, unhealthy) {
@@ -96,24 +94,23 @@ struct Steady: Phase {
     }
 
     /// Whether the probes may run while the clients start, which saves time.
-    ///
-    /// The probes of a manifest do not depend on the clients. But if the clients must first write for a while, the probes
-    /// run after that.
     private var mayProbeWhileClientsStart: Bool {
+        // A manifest's probes do not need the clients.
         let isFromManifest = scenario.rules != nil
-        return isFromManifest && scenario.history == .zero
+        let mustClientsWriteFirst = scenario.history != .zero
+        return isFromManifest && !mustClientsWriteFirst
     }
 
-    /// Lets the clients write for the time that the scenario requires before the fault, if it requires any.
+    /// Lets the clients write for the duration `scenario.history`.
     private func letClientsWrite(since began: Double, in lab: CaseLab) async throws {
         guard scenario.history > .zero else { return }
         lab.say("clients write for \(scenario.history.inWords) before anything happens")
         try await Task.sleep(for: scenario.history)
-        // Each store needs a recent acknowledged write. Otherwise the drill could not notice that the fault loses writes.
+        // Wait until each store has acknowledged a write. Without one, the drill could not notice a loss.
         try await lab.clients.getThrough(since: began)
     }
 
-    /// Takes the backup, and waits until each store has acknowledged a write that the backup does not contain.
+    /// Takes the backup, and then waits until each store has acknowledged a newer write.
     private func take(_ backup: Scenario.Backup, in lab: CaseLab, _ record: inout CaseRecord) async throws {
         lab.say("taking a backup while clients write")
         record.backedUp = lab.now
@@ -121,6 +118,7 @@ struct Steady: Phase {
         do { try await backup.take() } catch let error as JobNeverRuns {
             throw Objection.failed(.backup, "\(error)")
         }
+        // Record the state of the lab's files after the backup.
         await lab.trace(\.afterBackup, &record)
         try await lab.clients.getThrough(since: lab.now)
     }

@@ -14,11 +14,11 @@ struct Survey: Phase {
         let after: LabSurvey
         /// The comparison with all differences.
         let full: SurveyComparison?
-        /// The comparison that is judged; if `profile.yml` has a `schema` below 4, it lacks newer kinds of differences.
+        /// The differences that count for the verdict; with a `schema` below 4 in `profile.yml`, some kinds are left out.
         let counted: SurveyComparison
     }
 
-    /// Surveys the lab, and adds the survey and its comparison with the first survey to the record.
+    /// Surveys the lab again, and records how it differs from the first survey.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, var survey = record.survey,
             let system = lab.system as? any SurveyedSystem
@@ -40,14 +40,12 @@ struct Survey: Phase {
         if !compared.counted.differences.isEmpty { try await judgeEarlyIfLabIsKept(lab, &record) }
     }
 
-    /// Surveys the lab until it is like the first survey or the time is over, and returns the last comparison.
-    ///
-    /// Services get 120 s to start, but only 5 s if a difference would just cause a warning. `settling` may shorten that,
-    /// for example if a person has already finished the recovery.
+    /// Repeats the survey until it matches the first one or the time is over, and returns the last comparison.
     private func compare(
         _ system: any SurveyedSystem, with survey: SurveyRecord, by rules: RecoveryRules, withData: Bool,
         in lab: CaseLab
     ) async throws -> Compared {
+        // Services get 120 s to start, or 5 s if a difference is only a warning. `settling` may be shorter still.
         let timeout = min(settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
         var full: SurveyComparison?
         let (after, counted) = try await system.survey(
@@ -60,13 +58,13 @@ struct Survey: Phase {
         return Compared(after: after, full: full, counted: counted)
     }
 
-    /// Returns the record's entry for a survey, which also says how long a quiet run must last to explain it.
+    /// Returns the record's entry for a survey.
     ///
-    /// More data changes by itself in a longer time, so a quiet run must last as long as the case has used its sandbox.
-    /// That time is the sandbox's age. A wait for a service that has never started is not included.
+    /// Its `length` is the sandbox's age. A quiet run must last that long, because more data changes in a longer time.
     private func reading(of compared: Compared, since began: Double, ageBeforeSurvey: Double, in lab: CaseLab)
         -> SurveyRecord.Reading
     {
+        // If a service has never started, the wait for it does not count.
         let hasWaitedInVain = compared.counted.mayPass
         let length = hasWaitedInVain ? ageBeforeSurvey : lab.draft.age
         var reading = SurveyRecord.Reading(compared.after, length: length, wait: lab.wait(since: began))
@@ -74,9 +72,9 @@ struct Survey: Phase {
         return reading
     }
 
-    /// Judges a drill's survey now, and not at the end of the case, if the sandbox is kept after the verdict.
+    /// Judges the survey at once if the sandbox is kept for inspection.
     ///
-    /// The user may want to inspect that sandbox after a failure, and a reboot would alter it.
+    /// A failed case then stops before the reboot, which would alter the sandbox.
     private func judgeEarlyIfLabIsKept(_ lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard lab.draft.keepsLab, record.isDrill else { return }
         try await AskQuietRuns().run(in: lab, &record)
@@ -84,9 +82,9 @@ struct Survey: Phase {
     }
 }
 
-/// Adds quiet runs to the record, which may show that the data that differs between the surveys changes by itself.
+/// Uses quiet runs to find out whether the differences between the surveys also appear without a fault.
 ///
-/// If a new quiet run is needed, the case's own sandbox may be closed to make room for it.
+/// The case's sandbox may be closed to make room for a new quiet run.
 struct AskQuietRuns: Phase {
     let cause = Verdict.Cause.survey
 
@@ -95,13 +93,13 @@ struct AskQuietRuns: Phase {
     }
 }
 
-/// Tests in the base's lab whether a restart makes a service recreate the files that a change has overwritten.
+/// Tests whether the files overwritten by a change are generated files, which do not count as lost data.
 ///
-/// Such files do not count as lost data.
+/// A file is generated if its service creates it again at a restart. The test runs in the base's lab.
 struct TryRemakingFiles: Phase {
     let cause = Verdict.Cause.survey
 
-    /// Records which of the overwritten files a service creates again when it restarts; those are not lost data.
+    /// Records which overwritten files a service creates again when it restarts.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, !Ruling.hasFailedEarly(record),
             let base = lab.quietRuns?.lab as? RestoredQuietLab,
@@ -134,13 +132,12 @@ struct TryRemakingFiles: Phase {
 }
 
 extension CaseLab {
-    /// Where another sandbox runs: beside the case's sandbox if that one is still needed, and otherwise in its place.
+    /// Where a new sandbox runs: beside this sandbox if it must be kept, and otherwise instead of it.
     var placeOfNextSandbox: QuietRuns.Place { draft.keepsLab ? .beside : .instead(of: system.sandbox) }
 
-    /// Takes a quick survey of the lab's files, and saves it in the record under `moment`, such as `\.afterFault`.
+    /// Records the state of the lab's files at `moment`, such as `\.afterFault`.
     ///
-    /// Such surveys later show which files were touched, for example by the fault. Nothing is read if the verdict would
-    /// not use it.
+    /// The verdict uses this to see which files were touched, for example by the fault.
     func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {
         let verdictUsesTrace = round != .second && record.rules?.areEnforced == true && record.surveysData
         guard verdictUsesTrace, var survey = record.survey, let system = system as? any SurveyedSystem

@@ -2,13 +2,13 @@ import Evidence
 import Judges
 import Machines
 
-/// Stops the probes and the clients, and records how the case ended and how the host disturbed it.
+/// The last phase: stops the probes and the clients, and records how the case ended.
 struct WindUp: Phase {
     let cause = Verdict.Cause.check
     /// The error that the body of the drill threw, if any.
     let error: (any Error)?
 
-    /// Records how the case has ended, stops the probes and the clients, and notes how the host has disturbed the case.
+    /// Records how the case has ended, and stops the probes and the clients.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.ending = ending(of: record, isRefused: lab.draft.refusal != nil)
         await lab.probing.stop(in: lab, &record)
@@ -16,12 +16,13 @@ struct WindUp: Phase {
         await readBackIfEndedEarly(in: lab, &record)
         await lab.clients.abandon()
         if record.mayQuoteBackup { try lab.clients.withholdOutput() }
+        // Record how the host has disturbed the case.
         await lab.host.complete(&record.host)
         for shortage in lab.system.sandbox.memoryShortages { record.draft.note("\(shortage).") }
         lab.learnSecrets()
     }
 
-    /// Tries to read the writes back if the case has ended before it did that, because this may still show a loss.
+    /// Tries to read the writes back after a case has ended early, to see whether any are lost.
     private func readBackIfEndedEarly(in lab: CaseLab, _ record: inout CaseRecord) async {
         let hasFailedAfterFault = record.confirmed != nil && error != nil
         let hasBegunChange = record.injected != nil
@@ -42,22 +43,20 @@ struct WindUp: Phase {
         }
     }
 
-    /// Returns the objection to store as the case's ending; nil if there is none, or if `Ruling` finds it by itself.
-    ///
-    /// A phase's error is already in `record.ending`. It counts even if the drill's body caught it, or threw another error.
+    /// Returns the new value of `record.ending`: why the case ended early.
     ///
     /// - Parameter isRefused: Whether the case was not allowed to begin, for example because its sandbox is not isolated.
     private func ending(of record: CaseRecord, isRefused: Bool) -> Objection? {
         guard let error else { return record.ending }
-        // All sandboxes are closed when the run is interrupted. An error during that time says nothing about the runbook.
+        // An interrupted run closes all sandboxes. The errors from that count as a cancellation.
         let reportedError: any Error = OpenSandboxes.areClosing ? CancellationError() : error
         let thrown = Objection(reportedError, cause: isRefused ? .start : cause)
         let isInterrupted = thrown.cause == .cutOff
         if isInterrupted { return record.cutOff ?? thrown }
-        // Some objections, such as lost writes, follow from the facts in the record. `Ruling` derives them again for the
-        // verdict, so they are not also stored as the ending.
-        let derived = Ruling.finalObjection(to: record)
-        if let errorOfPhase = record.ending { return errorOfPhase == derived ? nil : errorOfPhase }
-        return derived == nil ? thrown : nil
+        // `Ruling` finds some objections in the record by itself, such as lost writes. Return nil for those.
+        let foundByRuling = Ruling.finalObjection(to: record)
+        // A phase's error wins over `thrown`, because the drill's body may have caught it and thrown another.
+        if let errorOfPhase = record.ending { return errorOfPhase == foundByRuling ? nil : errorOfPhase }
+        return foundByRuling == nil ? thrown : nil
     }
 }

@@ -59,7 +59,7 @@ struct CaseBoard {
         }
         var parts: [String] = []
         if !counts.isEmpty { parts.append(counts.joined(separator: ", ")) }
-        // "0 to go" could be wrong, so it is left out: `swift test --no-parallel` reports each case only when it starts.
+        // Never print "0 to go": with `swift test --no-parallel`, later cases are not known yet.
         if !rows.isEmpty { parts.append("\(rows.count) to go") }
         return parts.joined(separator: "; ")
     }

@@ -27,7 +27,7 @@ package final class Reporter: Sendable {
     /// The reminder may be up to a second late, because the time is checked once a second.
     static let longestSilence = Duration.seconds(65)
 
-    /// The pauses between the reminders that the run is still going on, at the level `brief`; the last pause repeats.
+    /// The pauses between "still running" reminders at the level `brief`; the last pause repeats.
     ///
     /// No pause reaches 10 minutes, because some CI services end a job that is silent for that long.
     private static let briefSilences: [Duration] = [.seconds(120), .seconds(240), .seconds(480)]
@@ -241,7 +241,7 @@ package final class Reporter: Sendable {
         -> String
     {
         let timeWidth = 11
-        // There are three spaces between the columns, and the last place of the line stays empty.
+        // Three spaces separate the columns, and one more stays free at the end of the line.
         let spacing = 4
         let title = one.title.clipped(to: titleWidth).padded(to: titleWidth)
         let time = String(repeating: " ", count: max(0, timeWidth - one.time.count)) + one.time

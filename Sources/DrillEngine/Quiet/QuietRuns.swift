@@ -26,7 +26,7 @@ struct QuietRuns: Sendable {
         case beside
     }
 
-    /// Holds the plain quiet runs of one lab, so that they are made only once when many cases ask at the same time.
+    /// Shares quiet runs between the cases of one lab, so that each run is made only once.
     actor Shared {
         private var runsByPlan: [QuietRun.Plan: [QuietRun]] = [:]
         private var isBusy = false
@@ -57,11 +57,9 @@ struct QuietRuns: Sendable {
 
     var plainPlan: QuietRun.Plan { .plain(restarts: mayReboot) }
 
-    /// Returns the plain quiet runs, which every case gets before it begins.
+    /// Returns the plain quiet runs: the short ones that are the same for all cases.
     ///
-    /// A plain run is short, and is the same for all cases: the clients write, and the machines may be restarted.
-    /// Longer runs that other cases have left in the cache are not returned. The result decides what a case does next,
-    /// such as a restart, and that must not depend on which cases ran before.
+    /// Longer runs in the cache are ignored on purpose. Otherwise a case's steps would depend on which cases ran before it.
     func plain(in place: Place, say: @Sendable (String) -> Void) async throws -> [QuietRun] {
         try await shared.runs(of: plainPlan) {
             if let runs = await cachedPlainRuns() { return runs }
@@ -75,10 +73,9 @@ struct QuietRuns: Sendable {
         }
     }
 
-    /// Adds quiet runs to a case's record until they explain all differences between the case's surveys.
+    /// Adds quiet runs to the record until all differences are explained, or until more runs cannot help.
     ///
-    /// A quiet run explains a difference if the same item also changes without a fault. The function also returns when
-    /// no further quiet run can change the result.
+    /// A difference between the surveys is explained if the same item also changes without a fault.
     func explain(_ record: inout CaseRecord, in place: Place, say: (String) -> Void) async throws {
         var currentNeed = QuietRunNeed(of: record)
         while let need = currentNeed {
@@ -96,7 +93,7 @@ struct QuietRuns: Sendable {
         }
     }
 
-    /// Adds a quiet run to the survey that needs it, and returns what the case needs next; nil if it needs no more runs.
+    /// Adds a quiet run to the record, and returns which run is needed next; nil if none is.
     private func add(_ run: QuietRun, for need: QuietRunNeed, to record: inout CaseRecord) -> QuietRunNeed? {
         record.survey?.readings[need.reading].quietRuns.append(run)
         return QuietRunNeed(of: record)

@@ -58,7 +58,7 @@ struct QuietSandbox {
         if completedStages == 0, plan.repeatsRequests { hasFailedRequest = try await !repeatRequests() }
     }
 
-    /// Runs the lab's scheduled jobs if this quiet run is for an applied change, which has no backup of its own.
+    /// Runs the lab's scheduled jobs; `source.jobs` is set only in `drillctl apply`.
     private func runScheduledJobs() async throws {
         _ = try await source.jobs?.run(
             in: system.sandbox, surveyedAs: first, changed: [:], afterEach: nil
@@ -90,14 +90,13 @@ struct QuietSandbox {
         return failures == 0
     }
 
-    /// Surveys the lab after a boot, and returns what differs from the surveys before the boot.
+    /// Surveys the lab after a boot, and returns what the boot has changed.
     ///
-    /// The first try waits for every service that ran before, and shows which of them are not set up to start at boot. If
-    /// other services are still missing, a second try waits for those. If one stays missing, the run gets a doubt.
+    /// It tries twice to wait for the services. If one is still missing then, the run gets a doubt.
     private func surveyAfterBoot(_ stage: QuietRun.Plan) async throws -> QuietRun {
-        // The churn is what changes by itself. The second try does not wait for the churn that the first has found.
+        // What changes by itself, such as a service that is not set to start at boot. The second try ignores these items.
         var churn = Churn()
-        // A stage that does not follow the boot directly needs no first wait: the services have already had 10 s or more.
+        // Only the stage right after the boot waits in its first try. In later stages, 10 s or more have passed.
         let firstTimeout = stage.seconds == 0 ? 30 : 0
         for timeout in [firstTimeout, 90] {
             let (afterBoot, _) = try await system.survey(

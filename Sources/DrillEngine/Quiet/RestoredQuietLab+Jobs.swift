@@ -43,16 +43,16 @@ extension RestoredQuietLab {
     /// Whether another run of the jobs would give the same result.
     private func isWorthCaching(_ savedData: SavedData) -> Bool {
         savedData.jobs.allSatisfy { job in
-            // A change is not blamed for a job that also fails in the healthy lab. So a cached failure by chance would hide
-            // that a later change breaks the job. But a job that the scheduler never starts fails each time.
+            // A chance failure must not be cached: the job would count as already broken, and no change would be blamed.
+            // `neverRuns` is no chance failure, because the scheduler never starts that job.
             let mayHaveFailedByChance = job.failure != nil && job.neverRuns != true
-            // Reading a cron schedule needs python3-croniter on the host, which the user may still install.
+            // The schedule may become readable later, once the user installs python3-croniter.
             let hasUnreadSchedule = job.unreadSchedule != nil
             return !mayHaveFailedByChance && !hasUnreadSchedule
         }
     }
 
-    /// Returns the cache key for what the jobs save: the inputs of a short quiet run, and the program that runs the jobs.
+    /// Returns the cache key for the result of the jobs.
     private func key(of jobs: any ScheduledJobs) throws -> CacheKey {
         var key = try key(of: .plain(restarts: false))
         key.add("jobs", string: jobs.program)

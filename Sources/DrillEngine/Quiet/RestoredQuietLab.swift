@@ -13,14 +13,14 @@ struct RestoredQuietLab: QuietLab {
     let title: String
     /// The case whose backup the quiet runs take; nil if the profile declares no such case.
     var drillCase: DrillCase?
-    /// The simple GET requests that the case's section sends with `curl` or `wget`, each as a section of its own.
+    /// The section's plain GET requests; each is wrapped in a `Section`, so that it can run alone.
     var requests: [Section] = []
-    /// The lab's scheduled jobs, which a quiet run starts in place of a case's backup; set only when a change is applied.
+    /// The scheduled jobs that a quiet run starts; set only in `drillctl apply`.
     var jobs: (any ScheduledJobs)?
 
-    /// Whether a quiet run keeps its surveys, so that the case can be recorded as input for this project's own tests.
+    /// Whether a quiet run keeps its surveys, as test data for this project.
     ///
-    /// This is false when a change is applied, because the quiet runs of a change can be too long for a recording.
+    /// They are never kept in `drillctl apply` (where `jobs` is set), because its quiet runs can be too long.
     var isRecorded: Bool { fixture.subject.settings.recordings != nil && jobs == nil }
 
     /// Returns the cache key of a quiet run, which has every input that can affect the run's result.
@@ -69,7 +69,7 @@ extension DrillFixture {
         guard let profile = environment.profile as? any SurveyedProfile else { return nil }
         let name = plan.declaredName
         let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
-        // Only a plain GET has `alone`, a section with which a quiet run can repeat it.
+        // A quiet run can repeat a plain GET. For any other request, `alone` is nil.
         let repeatableRequests = plan.section.requests.compactMap(\.alone)
         let lab = RestoredQuietLab(
             fixture: self, profile: profile, title: plan.title, drillCase: drillCase,

@@ -10,7 +10,7 @@ import Surveys
 struct Specification: Codable, Sendable {
     let questions: Questionnaire
     private(set) var answers: BaseAnswers
-    /// Whether it is known that the questions change nothing that a survey compares.
+    /// Whether asking the questions is known to leave the lab unchanged.
     ///
     /// For example, this is false if a requested page counts its visitors in a database.
     var leavesNoTrace = false
@@ -53,7 +53,7 @@ extension QuietRuns {
         say("asking the healthy lab what its clients get")
         let asked = try await ScratchLab.with(lab.restore(in: place), of: lab.profile, ask)
         var specification = asked.specification
-        // The questions are not blamed for a difference that also appears in a quiet run without a restart.
+        // Find out what the asking has changed. Ignore whatever also changes in a quiet run.
         let runsWithoutRestart = try await plain(in: place, say: say).filter { !$0.plan.restarts }
         let effectsOfAsking = SurveyComparison(
             from: asked.before, to: asked.after, churn: runsWithoutRestart.churn)
@@ -74,17 +74,14 @@ extension QuietRuns {
             JSONEncoder().encode(specification), kind: Self.kindOfAnswers, key: keyOfAnswers())
     }
 
-    /// Returns the cache key for the answers: the inputs of a short quiet run, and the code that asks the questions.
+    /// Returns the cache key for the answers.
     private func keyOfAnswers() throws -> CacheKey {
         var key = try lab.key(of: plainPlan)
         for (name, source) in QuestionRequest.modules { key.add("question \(name)", string: source) }
         return key
     }
 
-    /// Asks a lab the questions, and returns the answers with a survey from before and a survey from after the asking.
-    ///
-    /// If the machines may be restarted, the lab is asked again after a boot. A server may make a new key or certificate
-    /// at each boot, and such an answer must be dropped.
+    /// Asks a lab the questions, and surveys it before and after that.
     private func ask(_ scratch: ScratchLab) async throws -> (
         specification: Specification, before: LabSurvey, after: LabSurvey
     ) {
@@ -94,7 +91,8 @@ extension QuietRuns {
         let before = try await scratch.survey()
         var specification = try await Specification(of: system, surveyedAs: before)
         let after = try await scratch.survey(after: before)
-        // A failed restart is ignored here, because the quiet run restarts the lab too, and reports that failure.
+        // Ask again after a reboot, to drop answers that change at each boot, such as a new certificate.
+        // A failed restart is ignored here, because the quiet run reports it.
         if mayReboot, (try? await system.restart()) != nil {
             _ = try await system.settledSurvey(withData: false, after: before)
             try await specification.confirm(in: system)

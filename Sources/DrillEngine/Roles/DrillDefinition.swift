@@ -33,7 +33,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     public let details: [String]
     /// Whether the lab recovers from this case's fault by itself, without the runbook's section.
     public let healsItself: Bool
-    /// Some words from the runbook step after which the fault is injected a second time; nil if it is injected only once.
+    /// Words that identify the runbook step after which the fault strikes again; nil if it strikes only once.
     public let relapse: String?
     /// Whether the case needs machines that enforce limits on memory and on the number of processes.
     package var needsLimits = false

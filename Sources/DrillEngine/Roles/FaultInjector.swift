@@ -1,7 +1,7 @@
 /// Injects one real fault into one lab.
 ///
-/// The fault is never undone: the section recovers from it, and the sandbox is deleted afterwards. A successful exit
-/// status does not prove the fault, so ``confirm()`` must observe it from another place than ``inject()`` used.
+/// The injector never undoes the fault. Only the runbook recovers from it.
+/// ``inject()`` can succeed without any effect, so ``confirm()`` must observe the fault from another place.
 public protocol FaultInjector: Sendable {
     /// The kind of fault in a few words, as verdicts record it.
     var kind: String { get }
@@ -35,9 +35,9 @@ public protocol FaultInjector: Sendable {
 extension FaultInjector {
     /// By default, no store may lose an acknowledged write.
     public var allowedLoss: [String: Double] { [:] }
-    /// By default, the fault may stop any store until the section begins.
+    /// By default, no store has to keep working during the fault.
     public var bystanders: Set<String> { [] }
-    /// By default, no store counts as redundant, so none has to keep working without the broken part.
+    /// By default, no store is redundant.
     public var survivors: Set<String> { [] }
     /// By default, there is nothing to prepare.
     public func prepare() async throws {}

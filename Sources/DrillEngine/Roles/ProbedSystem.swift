@@ -7,9 +7,9 @@ package import Operator
 package protocol ProbedSystem: SystemUnderTest {
     /// The lab's probes; each `check` throws if its probe fails.
     ///
-    /// A `check` asks no controller to do anything. For example, it does not ask Argo CD to refresh an application.
+    /// A `check` only observes. For example, it does not ask Argo CD to refresh an application.
     var probes: [(name: String, check: @Sendable () async throws -> Void)] { get }
-    /// Whether a case is unproven if a service kept crashing even before the fault; if false, the verdict only gets a note.
+    /// Whether repeated crashes before the fault make a case unproven; otherwise they are only noted.
     var mustBeginCalm: Bool { get }
 
     /// Runs the probes once more, shortly after they have succeeded.
@@ -39,13 +39,13 @@ extension ProbedSystem {
 package struct Service: Decodable, Sendable, Equatable {
     /// An unplanned exit of a service.
     package struct Death: Decodable, Sendable, Equatable {
-        /// A text that tells this exit from others: its time, as systemd, Docker or Kubernetes reports it.
+        /// The time of the exit, as systemd, Docker or Kubernetes reports it; it serves as an id.
         package var id: String
         /// How the service's process ended, such as `exit 137`.
         package var how: String
         /// How many seconds the service had run before this exit.
         ///
-        /// Only the time within the requested period counts. If the last 60 s were requested, this is at most 60.
+        /// After `services(since: 60, ...)`, this is at most 60, because earlier time is not counted.
         package var lived: Double
         /// How often the service has died.
         package var count: Int
@@ -61,7 +61,7 @@ package struct Service: Decodable, Sendable, Equatable {
     package var uptime: Double?
     /// Whether the service is down and waits to be started again.
     package var isRestarting = false
-    /// The service's last unplanned exit within the period that the caller asked about; nil if there was none.
+    /// The service's last unplanned exit; nil if it had none in the seconds given to `services(since:onlyDeaths:)`.
     package var death: Death?
     /// The service's memory limit, as a number of bytes or in the form of Kubernetes, such as `512Mi`.
     package var memoryLimit: String?

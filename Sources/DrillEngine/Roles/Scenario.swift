@@ -34,7 +34,7 @@ public struct Scenario: Sendable {
         public var words: String
         /// Whether the case may lose more writes than RECOVERY_MAP.md allows.
         ///
-        /// This is for a case in which a second part, such as the backup, was already broken and nobody had noticed.
+        /// For example, the case may assume that the backup was already broken and nobody had noticed.
         public var mayExceedBudget = false
         /// Finds the time of the last surviving write in the outputs of the section's steps.
         ///
@@ -53,11 +53,13 @@ public struct Scenario: Sendable {
     public var steady: Check
     /// How long the clients write before the fault.
     ///
-    /// The ledger can only show a loss of writes that were made. To show a loss of 30 s, this must be at least 30 s.
+    /// For example, a case can lose 30 s of writes only if the clients have written for 30 s.
     public var history = Duration.zero
     /// The backup to take before the fault.
     public var backup: Backup?
-    /// A second fault, which is injected after the step that contains the words `after`; the section then starts over.
+    /// A second fault, after which the section starts over.
+    ///
+    /// `after` has some words of a step, such as "Unseal each sealed node". The fault follows that step.
     public var relapse: (after: String, fault: any FaultInjector)?
     /// The message that the section must print about lost writes.
     public var lossNotice: LossNotice?
@@ -72,7 +74,7 @@ public struct Scenario: Sendable {
     /// What the recovery must achieve besides a healthy lab and a complete ledger; nil if the lab does not support surveys.
     package var rules: RecoveryRules?
 
-    /// Creates a scenario that has only a fault, and the check of the lab before that fault.
+    /// Creates a scenario from a fault and from `steady`, which checks the lab beforehand.
     public init(fault: any FaultInjector, steady: @escaping Check) {
         self.fault = fault
         self.steady = steady

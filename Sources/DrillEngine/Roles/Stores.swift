@@ -16,9 +16,9 @@ public struct Stores: Sendable {
     ///
     /// They use an older format than ``clients``.
     package var builtIn: (stores: [StorePlan], credentials: String) = ([], "")
-    /// The stores in which a single write can take longer than the clients wait at the end of a case.
+    /// The stores whose writes may still be in progress when a case ends.
     ///
-    /// If such a store does not acknowledge the last writes, it may only be slow. So the case is unproven, and not failed.
+    /// If such a store does not acknowledge its last writes, the case is unproven instead of failed.
     package var slow: Set<String> = []
 
     /// Describes the stores; see the properties.

@@ -3,10 +3,9 @@ import Machines
 import Surveys
 
 extension SurveyedSystem {
-    /// Surveys the lab once nothing in it is starting any more, so that each case begins from the same state.
+    /// Surveys the lab after its services have finished starting, so that each case begins from the same state.
     ///
-    /// For the first 15 s, or longer on VMs, the survey is repeated if it fails or finds a service that is starting. After
-    /// that time, the next result or error is final.
+    /// A survey is repeated if it fails or finds a starting service. These retries end after 15 s, or later on VMs.
     ///
     /// - Parameter earlier: An earlier survey of the same lab. The places that it has found are read too.
     func settledSurvey(withData: Bool = true, after earlier: LabSurvey? = nil) async throws -> LabSurvey {
@@ -29,7 +28,7 @@ extension SurveyedSystem {
 
     /// Surveys the lab until it is like the survey `before`, and returns the last survey with its comparison.
     ///
-    /// The survey is repeated until `timeout` only as long as waiting may help, as when a service is still starting.
+    /// It gives up at `timeout`, or earlier if waiting cannot remove the differences.
     ///
     /// - Parameters:
     ///   - readsTwice: Whether a first survey with any difference is always repeated once. Data can differ for a moment,

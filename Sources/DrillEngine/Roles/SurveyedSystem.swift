@@ -30,9 +30,9 @@ extension SurveyedSystem {
 
 /// A profile that supports surveys, which read all services and data of its lab.
 package protocol SurveyedProfile: Profile {
-    /// Whether a case fails if the survey after the recovery differs from the one before the fault.
+    /// Whether a case fails if its surveys before the fault and after the recovery differ.
     ///
-    /// If so, the machines are also restarted after the recovery. This is true if the manifest has `schema: 3` or later.
+    /// It is true from `schema: 3` of the manifest on. The machines are then also restarted after the recovery.
     var judgesBySurvey: Bool { get }
 
     /// Adds to a cache key all inputs, besides the checkpoint, that affect the result of a quiet run.

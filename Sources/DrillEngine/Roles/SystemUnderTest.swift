@@ -41,8 +41,7 @@ public protocol SystemUnderTest: Sendable {
 extension SystemUnderTest {
     /// By default, performs only the manual steps at the lab's own machines, such as switching one on.
     ///
-    /// Other steps need an off-site box, which is a backup machine in another place. A lab that has one must implement
-    /// this method itself.
+    /// A lab with an off-site backup machine must implement this method itself.
     public func perform(_ step: ManualAction) async throws -> ManualActionReport {
         guard let report = try await manualSteps.perform(step) else {
             throw DrillError("`\(step.rawValue)` needs an off-site box, which this profile does not have")
@@ -63,7 +62,7 @@ public protocol Baseline: Sendable {
 public struct Unhealthy: Error, Explained, CustomStringConvertible {
     /// All failed checks, in one line.
     public let description: String
-    /// The names of the failed checks; if a manifest describes the lab, these are the names of its probes.
+    /// The names of the failed checks, such as the probes of `profile.yml`.
     let names: [String]
     package let explanation: Explanation
 

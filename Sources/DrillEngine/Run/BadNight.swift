@@ -4,8 +4,7 @@ package import Runbooks
 extension DrillCase {
     /// The bad-night variants of this case, including variants that cannot run and are only listed.
     package var variants: [DrillCase] {
-        // `night` has the manifest's settings for bad nights. A profile that is written in Swift has no manifest. So each
-        // of its variants gets an obstacle, which makes the run list it as skipped.
+        // `night` is nil if the profile is written in Swift. Its variants then cannot run, and are listed as skipped.
         let unsupported = NightVariant.Kind.allCases.map { kind in
             NightVariant(kind, of: name, obstacle: "the profile's cases are written in Swift")
         }
@@ -30,7 +29,7 @@ extension DrillCase {
 }
 
 extension Verdict.BadNight {
-    /// Creates the entry with which the evidence names a bad-night variant and its original case.
+    /// Describes a bad-night variant for the verdict.
     package init(_ variant: NightVariant) {
         self.init(
             of: variant.plainCase, variant: variant.kind.rawValue, afterStep: variant.afterStep)

@@ -28,10 +28,9 @@ public enum CaseSelection {
         return try cases(among: drills.flatMap(\.cases), matching: texts)
     }
 
-    /// Returns the cases in `all` that match any of the texts; an empty list of texts selects all usual cases.
+    /// Returns the cases in `all` that match any of the texts; no texts means all cases.
     ///
-    /// A case is usual unless it is a bad-night variant for one step, such as "started over after step 2". Such a variant
-    /// is selected only by a text that matches no usual case.
+    /// Variants such as "started over after step 2" are left out, unless a text matches nothing else.
     ///
     /// - Throws: `DrillError` for a text that matches nothing.
     static func cases(among all: [DrillCase], matching texts: [String]) throws -> [DrillCase] {
@@ -84,9 +83,9 @@ public enum CaseSelection {
         return profile.gates.filter { gate in wantedNames.contains(gate.name.lowercased()) }
     }
 
-    /// Returns the names of the drills that contain one of the cases listed in a text such as `one; another`.
+    /// Returns the names of the drills that have the cases in `text`.
     ///
-    /// If the text is empty, the result names all drills and all fidelity gates.
+    /// `text` is a list such as `pod deleted; node lost`. An empty text means all drills and all fidelity gates.
     ///
     /// - Throws: `DrillError` for a case that no drill has.
     public static func drills(of profile: any Profile, having text: String) throws -> [String] {

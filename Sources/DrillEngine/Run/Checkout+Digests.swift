@@ -11,6 +11,7 @@ extension Checkout {
         let git = Git(in: path)
         let materials = materials(of: profile)
         var digests = try digestsOfFiles(of: profile, materials: materials, git: git)
+        // `materials` groups the files into parts. Each part of the last commit gets its own digest.
         if let committedFiles = try? git.files(at: "HEAD") {
             digests.parts = materials.digests(ofCommit: committedFiles)
         }
@@ -34,7 +35,7 @@ extension Checkout {
     /// Computes the digest of the files that the runbook's steps may call; nil if there are none, or no readable runbook.
     private func digestOfFilesThatRunbookCalls(in profile: any Profile) throws -> String? {
         guard let runbook = try? profile.runbook() else { return nil }
-        // The files are listed for the whole runbook, so it is enough to ask one section.
+        // Every section has the same list of files, so the first section is enough.
         return try runbook.sections.first?.context.digestOfFiles()
     }
 
@@ -50,9 +51,9 @@ extension Checkout {
             hasManifest: FileManager.default.fileExists(atPath: manifest))
     }
 
-    /// Computes the digests of the files of a profile in a user's own repository.
+    /// Computes the digests of a profile that is in a user's repository.
     ///
-    /// Symbolic links and submodules are not read as files, because the gate compares them by their git ids.
+    /// The gate compares symbolic links and submodules by their git ids, so they are not read as files.
     private func digestsOfWorkingTree(at folder: String, materials: ProfileMaterials, git: Git) throws
         -> Digests
     {
@@ -85,7 +86,7 @@ extension Checkout {
 
     /// Returns the digest that identifies this program; nil if its sources cannot be read.
     ///
-    /// If this checkout has the program's sources, the digest is computed from them. Otherwise it is that of the version.
+    /// It is computed from the program's sources if this checkout has them, and otherwise from the version number.
     private func digestOfThisProgram() -> String? {
         guard isSourceOfThisProgram else { return PackageVersion.digest }
         return try? SourceDigest.of(SourceDigest.harness, in: path)
@@ -95,8 +96,7 @@ extension Checkout {
 extension Section.Context {
     /// Computes the digest of the files that the runbook's steps may use; nil if there are none.
     ///
-    /// These files need a digest of their own, because they may not be in the repository. The variable
-    /// CLUSTER_RECOVERY can name a runbook in any folder, and git may ignore some of the files.
+    /// The repository's digest may miss these files. Git may ignore them, or the runbook may be in another folder.
     fileprivate func digestOfFiles() throws -> String? {
         guard !files.isEmpty else { return nil }
         let paths = try files.flatMap { try SourceDigest.files(at: $0, in: folder) }

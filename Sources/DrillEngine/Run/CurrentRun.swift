@@ -7,8 +7,7 @@ import Synchronization
 
 /// The state that all cases of one run share.
 ///
-/// The first case creates the run's evidence folder. The run also records the isolation check, and the software
-/// versions that were observed on the lab's machines.
+/// It has the evidence folder, the result of the isolation check, and the lab's software versions.
 public actor CurrentRun {
     private static let verdicts = CurrentRun(.verdicts)
     private static let controls = CurrentRun(.controls)
@@ -55,9 +54,7 @@ public actor CurrentRun {
     /// The run's evidence folder and the checkpoint's folder of secrets; nil until the evidence is opened.
     package nonisolated var folders: (evidence: URL, secrets: String)? { openedFolders.withLock(\.self) }
 
-    /// Saves the results of an isolation check in the run's record, unless the record already has such results.
-    ///
-    /// Failed results are saved too.
+    /// Saves the results of the run's first isolation check, even if it failed; later calls do nothing.
     static func keep(_ proof: [BoundaryCheck], in run: EvidenceRun) throws {
         guard run.record.boundary.isEmpty else { return }
         try run.update { $0.boundary = proof }
@@ -97,14 +94,13 @@ public actor CurrentRun {
                 if !sandbox.machines.isEmpty { label.say("\(label.title): checking the restored lab") }
                 var draft = try await draft(of: fixture, proving: sandbox)
                 if let spare { draft.addDetails(of: spare, profile: fixture.environment.profile) }
-                // Earlier cases may have got no lab. Their verdicts can be written now that the run's record is complete.
+                // The run's record is now complete. So earlier cases whose lab did not start can get their verdicts.
                 try await missedCases.open(draft.run, blank: draft.verdict)
                 hasLab = true
                 return try await body(sandbox, draft)
             }
         } catch let error where !hasLab && !Task.isCancelled && !OpenSandboxes.areClosing {
-            // The case got no lab, so it is recorded as unproven. An error while recording it is dropped, because the
-            // error that says why there is no lab is more useful.
+            // The lab did not start, so the case is recorded as unproven. `try?` keeps the original error for the caller.
             try? await missedCases.add(label, because: error, redactor: fixture.redactor())
             throw error
         }
@@ -133,9 +129,9 @@ public actor CurrentRun {
         return draft
     }
 
-    /// Adds the run's baseline to a draft, or refuses the case if the baseline cannot be read.
+    /// Adds the run's ``Baseline`` to a draft; if it cannot be read, the case is unproven.
     ///
-    /// If the case is already refused for another reason, it keeps that reason.
+    /// An earlier refusal in the draft is kept.
     private func addBaseline(of system: any SystemUnderTest, to draft: inout VerdictDraft) async throws {
         do {
             draft.baseline = try await sharedBaseline(readFrom: system)
@@ -147,10 +143,9 @@ public actor CurrentRun {
         }
     }
 
-    /// Checks that a sandbox is isolated from production.
+    /// Checks that a sandbox is isolated from production, and returns the error if it is not.
     ///
-    /// - Returns: Nil if it is isolated. Otherwise the check's error, with which the case is recorded as unproven.
-    /// - Throws: The check's error instead, if no case may be recorded yet.
+    /// The error is thrown instead if it is too early to write a verdict.
     private func checkIsolation(with inspection: Inspection, in run: EvidenceRun) async throws -> (any Error)?
     {
         do {
@@ -159,15 +154,15 @@ public actor CurrentRun {
             return nil
         } catch {
             try Task.checkCancellation()
-            // Recording a case would freeze the run's record, and the software versions could never be added to it.
+            // The first verdict makes `run.json` read-only. So write none while the software versions may still be added.
             if Self.stillExpectsVersions(run.record) { throw error }
             return error
         }
     }
 
-    /// Whether the run's record lacks the lab's software versions, and a later case may still add them.
+    /// Whether a later case may still add the missing software versions to the run's record.
     ///
-    /// A case adds them after it has passed the isolation check. If the run's first check has failed, no case can pass it.
+    /// That is impossible if the run's first isolation check has failed.
     private static func stillExpectsVersions(_ record: RunRecord) -> Bool {
         guard record.observed.isEmpty else { return false }
         let laterCaseCanPass = (try? mayGoOn(record)) != nil
@@ -191,10 +186,9 @@ public actor CurrentRun {
         }
     }
 
-    /// Returns the record of what a recovery must not change, and reads it from `system` if no case has read it yet.
+    /// Returns the run's ``Baseline``; the first case to ask reads it from `system`.
     ///
-    /// Cases that ask at the same time share one attempt. After a failed attempt, each case tries again, for up to 4
-    /// minutes. So a sandbox that is stuck does not keep the other cases from reading the record from their own sandboxes.
+    /// If that read fails, each waiting case tries again with its own sandbox, for up to 4 minutes.
     private func sharedBaseline(readFrom system: any SystemUnderTest) async throws -> any Baseline {
         try await eventually("the lab's state is recorded", within: .seconds(240), every: .seconds(1)) {
             [baseline] in
@@ -206,26 +200,25 @@ public actor CurrentRun {
 extension DrillFixture {
     /// Starts a new sandbox from the checkpoint for a case.
     fileprivate func restoreSandbox(for label: CaseLabel) async throws -> Sandbox {
-        // A sandbox without machines is nearly idle. With `.visit`, it reserves less of the host's CPU than a drill does.
+        // A sandbox without machines is nearly idle, and `.visit` reserves less CPU than `.drill`.
         let use: SandboxUse = builder.plan.machines.isEmpty ? .visit : .drill
         return try await builder.restore(checkpoint, purpose: "\(label.drill): \(label.name)", use: use)
     }
 }
 
 extension VerdictDraft {
-    /// Adds the observed software versions, and refuses the case if they differ from `parity.yml`.
+    /// Adds the observed software versions; the case is unproven if they differ from `parity.yml`.
     fileprivate mutating func add(_ parity: Inspection.Parity) {
         verdict.sandbox.observed = parity.versions
         verdict.sandbox.substitutions = parity.substitutions
-        // With other versions than `parity.yml` lists, a passed case would say nothing about production.
+        // `drift` describes the unexpected versions. With those, a pass would say nothing about production.
         refusal = parity.drift.map(DrillEnding.unproven)
         hasDrift = parity.drift != nil
     }
 
-    /// Adds what is known about a spare sandbox, which was restored in advance and has waited for this case.
+    /// Updates the draft for a spare sandbox, which was restored in advance.
     ///
-    /// The draft gets the survey that was taken during the wait, if that survey is still valid. It gets a note if the wait
-    /// was longer than a minute.
+    /// A survey of the waiting sandbox is reused if it is still valid. A wait of over a minute is noted in the verdict.
     fileprivate mutating func addDetails(of spare: SpareLab.Taken, profile: any Profile) {
         if let reading = spare.reading, reading.isValid(for: profile) { earlyReading = reading }
         if spare.age > .seconds(60) {

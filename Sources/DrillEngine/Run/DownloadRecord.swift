@@ -48,8 +48,7 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
 
     /// Adds these entries to the record in the sandbox's secret store.
     ///
-    /// That record may already have the downloads of earlier provisioning steps. The secret store is used because its files
-    /// can be read from any checkpoint without starting a machine. No other folder allows that.
+    /// The record is kept there because only that folder of a checkpoint can be read without starting a machine.
     package func save(in sandbox: Sandbox) throws {
         let file = SharedPath("\(sandbox.safe)/.\(Self.fileName)")
         let earlierRecord = try? JSONDecoder().decode(Self.self, from: file.data())

@@ -64,8 +64,7 @@ public struct DrillEnvironment: Sendable {
     /// Returns the builder of the profile's checkpoint, which reports its steps to `progress`.
     package func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
         var builder = try await profile.builder(on: provider, cache: cache, runs: runs, progress: progress)
-        // The list of running sandboxes names the project of each. That must be the folder in which the user works, and not
-        // `checkout.path`, which may be a temporary copy of another revision.
+        // The list of running sandboxes shows this folder. `checkout.path` would be wrong, since it may be a temporary copy.
         builder.project = SandboxRoll.currentProject
         return builder
     }

@@ -16,7 +16,7 @@ extension DrillFixture {
         -> Ending
     {
         try await showing(plan.label) {
-            // The shared quiet runs come first, so that the host never needs room for their sandbox and the case's at once.
+            // Finish the quiet runs first, so that their sandbox and this case's sandbox do not run at the same time.
             try await awaitPlainQuietRuns(of: plan)
             return try await attemptUntilVerdict(plan, in: run, body)
         }
@@ -24,8 +24,8 @@ extension DrillFixture {
 
     /// Makes attempts at a case until it has a verdict.
     ///
-    /// Most cases need one attempt. In the bad-night variant "started over", the operator begins again after every step.
-    /// If that fails, ``BreakSearch`` asks for more attempts, to find the one step that causes the failure.
+    /// Only the bad-night variant "started over" can need more than one. Its first attempt starts over after every step.
+    /// If that fails, each further attempt starts over after one step, to find the step to blame.
     private func attemptUntilVerdict(
         _ plan: DrillPlan, in run: CurrentRun, _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws -> Ending {
@@ -34,7 +34,7 @@ extension DrillFixture {
         do {
             while true {
                 if let ending = try await attempt(plan, in: run, search: &search, body) { return ending }
-                // In the next attempt, the operator starts over only after this step.
+                // In the next attempt, the operator starts the section over just once: after `search.step`.
                 plan.onlyBreak = search.step
             }
         } catch {
@@ -89,7 +89,7 @@ extension DrillFixture {
     /// Shows a case in the progress display while `work` runs.
     private func showing(_ label: CaseLabel, _ work: () async throws -> Ending) async throws -> Ending {
         try await Reporter.shared.showingCase(label.title) {
-            // Only the first report of a case counts. So the case is shown as unproven only if `work` has reported nothing.
+            // A fallback: this report is ignored if `work` has already reported a result.
             defer { report(.unproven) }
             return try await work()
         }

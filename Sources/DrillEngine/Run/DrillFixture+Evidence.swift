@@ -24,7 +24,7 @@ extension DrillFixture {
         let store = store ?? usualStore(for: shelf)
         let run = try store.openRun(record, signedBy: SigningKey.standard())
         try DownloadRecord.copy(from: checkpoint, to: run)
-        // If a script has started this run, it can name a file from which it later reads the run's id.
+        // A script that starts a run can ask for the run's id in a file.
         if let noteFile = subject.settings.runNote {
             try run.record.id.write(toFile: noteFile, atomically: false, encoding: .utf8)
         }
@@ -45,7 +45,7 @@ extension DrillFixture {
         return record
     }
 
-    /// Returns sentences about what the provider cannot represent and which tasks were skipped; nil if there are none.
+    /// Returns the provider's limits and the skipped Ansible tasks, as sentences; nil if there are none.
     private func limitsOfLab() throws -> [String]? {
         var limits = checkpoint.limits
         if let leftOut = try LeftOutTasks(of: checkpoint) { limits.append(leftOut.sentence) }
@@ -71,15 +71,14 @@ extension DrillFixture {
 
     /// Whether the files that the run tests may differ from the files in `commit`.
     ///
-    /// - Parameter digests: The run's digests. They show whether a clone, which is another repository that is copied into
-    ///   the lab, has been edited.
+    /// Edits in a clone count too. A clone is another repository of the user, copied into the lab.
     private func isDirty(_ commit: Commit, digests: Digests) throws -> Bool {
         let commitChangedSincePreparation = preparedAt != nil && preparedAt != commit
         let hasEditedClone = digests.clones?.values.contains(ProfileFiles.Clone.edited) == true
         return try isOutOfDate() || commit.dirty || commitChangedSincePreparation || hasEditedClone
     }
 
-    /// Returns whether this program or the lab was built from files that have been edited since, and tells the user if so.
+    /// Returns whether this program or the lab is older than its source files, and tells the user if so.
     private func isOutOfDate() throws -> Bool {
         let checkout = subject.checkout
         var reasons: [String] = []

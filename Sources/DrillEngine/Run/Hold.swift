@@ -33,8 +33,7 @@ enum Hold {
 
     /// Tells the user why a sandbox is kept, and the commands to enter and to release it.
     private static func printInstructions(forSandbox id: String, reason: String) {
-        // The printed commands use the path of the built `drillctl`. They cannot use `swift run`, because that would wait
-        // until a running `swift test` has ended, and that test may be waiting for this release.
+        // Print the path of `drillctl`, and not `swift run`. That command would block while `swift test` holds this sandbox.
         let drillctl = HostFiles.built("drillctl")
         let lines = [
             "held: \(reason)",

@@ -163,8 +163,8 @@ struct Inspection: Sendable {
 
     /// Runs the version command of a component on each machine that has the component.
     ///
-    /// - Returns: The version, or several such as `1.2 / 1.3` if the machines disagree. The text is empty if `parity.yml`
-    ///   gives no command. The result is nil if `parity.yml` says that the lab does not have the component.
+    /// - Returns: The version, or `1.2 / 1.3` if the machines disagree.
+    ///   Empty if the component has no version command. Nil if the lab does not have the component.
     private func readVersion(of component: ParityManifest.Component) async throws -> String? {
         guard let componentInLab = component.here else { return nil }
         guard let command = componentInLab.observe else { return "" }

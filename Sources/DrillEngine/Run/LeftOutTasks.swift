@@ -36,8 +36,7 @@ package struct LeftOutTasks: Codable, Sendable {
 
     /// The sentence that lists the skipped tasks in a verdict.
     ///
-    /// The sentence also names the entries of `ansible.leaveOut`, because they can skip more tasks later, when a step of the
-    /// runbook runs a playbook. ``tasks`` has only those that were skipped while the lab was built.
+    /// It also names the entries of `ansible.leaveOut`. A playbook in the runbook may skip further tasks because of them.
     package var sentence: String {
         let quotedTasks = tasks.map { "\"\($0)\"" }.joined(separator: ", ")
         let named = tasks.isEmpty ? "none while the lab was built" : quotedTasks

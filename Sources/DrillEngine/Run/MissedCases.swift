@@ -1,13 +1,10 @@
 import Evidence
 
-/// The cases of a run that could not begin, because their lab did not start or could not be inspected.
+/// The cases whose lab did not start or could not be inspected.
 ///
-/// Each such case is recorded as unproven. Otherwise it would be missing from all tables, and the run would look as if
-/// every case had passed.
+/// Each gets the verdict `unproven`. Otherwise the run would look as if every case had passed.
 ///
-/// The run's record, `run.json`, cannot be changed once any case has been written. But some of its fields can only be read
-/// from a running lab. So the missed cases are written only after another case has got a lab. If no case gets one, the run
-/// has no verdicts.
+/// These verdicts wait until some lab has started. If no lab starts, the run has no verdicts.
 actor MissedCases {
     private struct Missed {
         let label: CaseLabel
@@ -22,7 +19,7 @@ actor MissedCases {
 
     /// Remembers a case whose lab could not be started.
     ///
-    /// Its verdict is written at once if another case has already got a lab, and otherwise when the first one gets a lab.
+    /// Its verdict waits until the lab of another case has started.
     ///
     /// - Throws: `EvidenceError` if the verdict cannot be written.
     func add(_ label: CaseLabel, because error: any Error, redactor: Redactor) throws {
@@ -32,9 +29,10 @@ actor MissedCases {
         try writeWaitingVerdicts()
     }
 
-    /// Writes the verdicts of the cases that have got no lab so far, and lets later such verdicts be written at once.
+    /// Writes the waiting verdicts; from now on, verdicts are written at once.
     ///
-    /// Call this once some case has got a lab. Only then is the run's record complete, so that verdicts may be written.
+    /// Call this only after some lab has started. `run.json` needs facts from a running lab, and it cannot be changed after
+    /// the first verdict.
     ///
     /// - Parameter blank: A verdict with the fields that all verdicts of the run share.
     /// - Throws: `EvidenceError` if a verdict cannot be written.
@@ -43,7 +41,7 @@ actor MissedCases {
         try writeWaitingVerdicts()
     }
 
-    /// Writes an unproven verdict for each waiting case that got no lab; does nothing until the run's record is complete.
+    /// Writes an unproven verdict for each waiting case; does nothing before ``open(_:blank:)`` is called.
     private func writeWaitingVerdicts() throws {
         guard let (run, blankVerdict) = ready else { return }
         while let missedCase = waiting.popLast() {

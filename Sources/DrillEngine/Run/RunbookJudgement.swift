@@ -19,7 +19,7 @@ extension Profile {
 }
 
 extension CheckedProfile {
-    /// Returns a copy with which the check of a runbook also knows the manual steps and the addresses of production.
+    /// Returns a copy with the manual steps and the addresses of production added.
     ///
     /// - Parameters:
     ///   - manualSteps: The `[HUMAN]` items of the runbook that the simulated operator performs.
@@ -35,7 +35,7 @@ extension CheckedProfile {
     /// Returns the message for a line of a runbook that names an address of production; nil if the line names none.
     private static func complaint(about line: String, ifItNames production: ProdAddresses) -> String? {
         guard let found = production.finding(in: line) else { return nil }
-        // `token` is the text as the line has it. The address that it stands for is added if it is written differently.
+        // `token` is the text in the line. If `address` is spelled differently, the message shows both.
         let resolved = found.token == found.address ? "" : " (\(found.address))"
         return
             "\(found.token) is an address of prod\(resolved); use the machine's name instead, or map the address under `hosts`"
@@ -90,7 +90,7 @@ package struct RunbookJudgement: Sendable {
         }
     }
 
-    /// A message for each problem in ``tolerated``, with the lowest `schema` version at which the problem stops a drill.
+    /// A message for each ``tolerated`` problem; it names the first `schema` version that would refuse the drill.
     fileprivate var toleratedWithSchemas: [String] {
         let findings = sections.flatMap(\.findings)
         return tolerated.map { problem in
@@ -105,7 +105,7 @@ package struct RunbookJudgement: Sendable {
     /// The parts of the runbook that a person might carry out but that a drill skips, without duplicates.
     package var notPlayed: [RunbookProblem] { ofDrilledSections { $0.problems(where: \.isLeftOut) } }
 
-    /// Throws a `RunbookError` if any problem prevents a drill from starting; it also lists what a drill would skip.
+    /// Throws a `RunbookError` if there are ``obstacles``; the error also lists the skipped lines.
     fileprivate func throwIfAnyObstacle(in runbook: Runbook) throws {
         let obstacles = obstacles
         guard !obstacles.isEmpty else { return }
@@ -115,7 +115,7 @@ package struct RunbookJudgement: Sendable {
             obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: advice)])
     }
 
-    /// Returns a note for the verdict that lists the lines of the runbook that a drill skips; nil if it skips none.
+    /// Returns a note with the numbers of the skipped runbook lines; nil if no line is skipped.
     fileprivate func noteOnSkippedLines(of runbook: Runbook) -> String? {
         let skippedParts = notPlayed
         guard !skippedParts.isEmpty else { return nil }
@@ -155,7 +155,7 @@ extension DrillEnvironment {
         return notes
     }
 
-    /// Whether one of the cases expects its section to report lost writes, but the runbook has switched that check off.
+    /// Whether the runbook has `mustReport: false` although one of the cases expects a report of lost writes.
     private static func ignoresLossReport(
         _ runbook: Runbook, for cases: [DrillCase], of profile: CheckedProfile
     )

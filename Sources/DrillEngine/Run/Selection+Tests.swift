@@ -21,9 +21,11 @@ extension Selection {
         }
     }
 
-    /// Returns the names of the test suites for which the regular expression `filter` matches the suite or one of its tests.
+    /// Returns the suites that the regular expression `filter` selects.
     ///
-    /// - Parameter tests: The ids of all tests, each of which begins with its suite, such as `Drills.VaultSeal/`.
+    /// A suite is selected if `filter` matches its name or one of its tests.
+    ///
+    /// - Parameter tests: The ids of all tests. An id begins with its suite, such as `Drills.VaultSeal/`.
     private static func suites(among names: [String], matching filter: String, tests: [String]) throws
         -> [String]
     {
@@ -47,13 +49,11 @@ extension Selection {
         isBadNight = settings.isBadNight
     }
 
-    /// Throws an error if the filters of `swift test` select only suites that have no case to run.
-    ///
-    /// Without this error, `swift test` would succeed although it has drilled nothing.
+    /// Throws if `swift test --filter` would run no case, and so succeed without drilling anything.
     ///
     /// - Parameters:
-    ///   - suite: The name of a drill or a fidelity gate that has no case to run. The error is about this suite.
-    ///   - profiles: Returns all profiles of the project, so that the error can name one that has the suite.
+    ///   - suite: The empty drill or fidelity gate to name in the error.
+    ///   - profiles: Returns all profiles of the project, so that the error can suggest another one.
     package func refuseEmpty(
         _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
     ) throws {

@@ -26,7 +26,7 @@ package struct Selection: Sendable {
     package var drills: [String]
     /// The names of the wanted cases; an empty list selects all.
     ///
-    /// If no case has exactly the name of an entry, that entry selects all cases whose names contain it.
+    /// A name may be partial: `pod` selects "its pod deleted", unless a case is called exactly `pod`.
     package var cases: [String]
     /// Whether to select only the drills that have not passed with the current text of their section.
     package var isStale: Bool
@@ -97,7 +97,7 @@ package struct Selection: Sendable {
 
     /// Returns the cases, each followed by all its bad-night variants.
     ///
-    /// That includes one variant for each step of the section, in which the operator starts over only after that step.
+    /// This includes the variants that start over just once: after step 1, after step 2, and so on.
     private static func addingVariants(to cases: [DrillCase], of profile: any Profile, in checkout: Checkout?)
         throws -> [DrillCase]
     {

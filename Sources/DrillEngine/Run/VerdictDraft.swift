@@ -1,7 +1,7 @@
 import DrillManifest
 import Evidence
 
-/// The part of a verdict that is known before a case begins, and any reason not to inject a fault.
+/// The facts for a verdict that are known before the case begins, such as the commit.
 public struct VerdictDraft: Sendable {
     /// The verdict, which does not name its drill and case yet.
     var verdict = Verdict(drill: "", case: "")
@@ -36,9 +36,9 @@ public struct VerdictDraft: Sendable {
     /// Reads the secrets in a sandbox's secret store, by name.
     let secrets: @Sendable (_ folder: String) throws -> [String: String]
 
-    /// Creates a draft whose verdict has the commit and the description of the sandbox from the run's record.
+    /// Creates a draft, and copies the commit and the sandbox's description from `run`.
     ///
-    /// - Parameter secrets: Gets the folder of a sandbox's secrets, and returns these secrets by name.
+    /// - Parameter secrets: Reads a sandbox's secrets from a folder, and returns them by name.
     init(
         _ run: EvidenceRun, of checkout: Checkout,
         secrets: @escaping @Sendable (String) throws -> [String: String]
@@ -52,6 +52,6 @@ public struct VerdictDraft: Sendable {
         verdict.sandbox = Verdict.Sandbox(of: record)
     }
 
-    /// The seconds since ``earlyReading`` was taken, or since the case got its sandbox if there is no such survey.
+    /// The age of ``earlyReading`` in seconds; if that is nil, the age of this draft.
     var age: Double { (earlyReading?.taken ?? began).duration(to: .now).seconds }
 }

@@ -9,22 +9,22 @@ import Judges
 struct BreakSearch {
     /// The first attempt, which started over several times and failed; nil if no search is in progress.
     private(set) var first: Attempt?
-    /// The steps, counted from 1, that are still to be tried as the only point at which the operator starts over.
+    /// The breaks that are still to be tried, one in each attempt; 3 means starting over after step 3.
     private var untried: ArraySlice<Int> = []
 
     /// The only step after which the operator starts over in the next attempt; nil for the first attempt.
     var step: Int? { untried.first }
 
-    /// Takes a finished attempt, and returns the attempt that gives the case its verdict; nil if another one is needed.
+    /// Returns the attempt that gives the case its verdict; nil if the search needs another attempt.
     ///
-    /// A break is a point at which the operator starts over. If the first attempt fails with many breaks, each further
-    /// attempt tries a single one. The search ends when such an attempt does not pass, or when every step has been tried.
+    /// - Parameter attempt: The attempt that has just finished.
     mutating func conclusion(after attempt: Attempt) throws -> Attempt? {
         guard let first else {
             let hasBegunSearch = try beginIfNeeded(with: attempt)
             return hasBegunSearch ? nil : attempt
         }
         untried.removeFirst()
+        // In the search, each attempt starts over just once. If it passes, the next attempt tries another step.
         let goesOn = attempt.verdict.result == .passed && !untried.isEmpty
         if goesOn { return nil }
         defer { self.first = nil }
@@ -34,8 +34,7 @@ struct BreakSearch {
     /// Chooses whether the first or the last attempt of a finished search gives the case its verdict.
     private func decidingAttempt(first: Attempt, last: Attempt) throws -> Attempt? {
         let hasFoundFailingBreak = last.verdict.result == .failed
-        // The first attempt may have lost data only because of the timing of a write. That loss is still real. So the
-        // first attempt gives the verdict, even though no later attempt has failed.
+        // A loss can depend on timing, so later attempts may not repeat it. It still fails the case.
         if !hasFoundFailingBreak, first.hasLostSomething {
             var failure = try giveUp()
             failure?.verdict.note("No single break was seen to repeat this loss.")
@@ -62,8 +61,7 @@ struct BreakSearch {
         attempt.say("looking for the step after which starting over fails, in a fresh sandbox")
         try attempt.evidence.setAside()
         first = attempt
-        // The search begins with the last step after which the operator started over, because that is the most likely
-        // cause. For example, with 5 steps and a failure when starting over after step 3, the order is 3, 2, 1, 4, 5.
+        // The last break is the likeliest cause. If it came after step 3 of 5, the order is 3, 2, 1, 4, 5.
         let earlierSteps = (1...lastBreak).reversed()
         let laterSteps = (1...section.lines.count).dropFirst(lastBreak)
         untried = ArraySlice(earlierSteps) + laterSteps
@@ -85,7 +83,7 @@ struct BreakSearch {
 }
 
 extension Attempt {
-    /// Whether a write was lost in this attempt, or the survey after the recovery differs from the one before the fault.
+    /// Whether this attempt lost a write, or its surveys found a difference.
     fileprivate var hasLostSomething: Bool {
         verdict.cause == .ledger || verdict.survey?.differences.isEmpty == false
             || LedgerCheck.all(in: record).contains(where: \.showsLoss)

@@ -21,15 +21,17 @@ struct StartingOver {
         let interrupted = try await followWithBreaks(in: lab, &record)
         let breaksAfterEveryStep = onlyBreak == nil
         if breaksAfterEveryStep { noteStepsWithoutBreak(in: &record) }
-        // Only the last pass counts as recovery time. So the earlier passes are booked as a wait, which does not count.
+        // The time so far is recorded as a wait, so that only the last run of the section counts as recovery time.
         record.draft.addWait(lab.now - began)
         record.section.humanSeconds = 0
         return try await interrupted.outputs + player.follow(interrupted.sectionToRepeat, filling: &record)
     }
 
-    /// Runs the passes through the section after which the operator starts over: step 1, then steps 1 and 2, and so on.
+    /// Runs step 1, then steps 1 and 2, and so on, up to the last break.
     ///
-    /// - Returns: The output of each step that ran, and the section without the steps that must not run again.
+    /// At a break, the operator starts the section over.
+    ///
+    /// - Returns: The output of each step that ran, and the section to run after the last break.
     private func followWithBreaks(in lab: CaseLab, _ record: inout CaseRecord) async throws -> (
         outputs: [String], sectionToRepeat: Section
     ) {
@@ -39,7 +41,7 @@ struct StartingOver {
         var finishedSteps = 0
         var section = plan.section
         while finishedSteps < lastBreak {
-            // `section` lacks the finished steps that may run only once. If 3 are finished and 1 is skipped, 2 are repeated.
+            // A finished step that is marked `once` may have been removed from `section`. It is then not repeated.
             let skippedSteps = stepCount - section.steps.count
             let repeatedSteps = finishedSteps - skippedSteps
             let passPlayer = playerForPass(repeating: repeatedSteps, in: lab)
@@ -56,10 +58,9 @@ struct StartingOver {
         return (outputs, section)
     }
 
-    /// Returns a player that runs the section from its first step until the operator is interrupted again.
+    /// Returns a player that repeats the finished steps, and then runs one new step.
     ///
-    /// The player normally repeats the finished steps, and then runs one new step. If repeating was slow, it saves
-    /// time: it goes on with further steps until one of them changes the lab.
+    /// If repeating was slow, the player goes on until a new step changes the lab.
     private func playerForPass(repeating repeatedSteps: Int, in lab: CaseLab) -> SectionPlayer {
         let passBegan = lab.now
         var passPlayer = player
@@ -73,7 +74,7 @@ struct StartingOver {
                 await lab.stepWatch.surveyIfSlow(secondsOfRepeating: secondsOfRepeating)
                 return true
             }
-            // If repeating was fast, no survey was taken. The answer is then false, and the operator starts over.
+            // Without a survey from `surveyIfSlow`, this returns false, so the operator starts over.
             return await lab.stepWatch.seesNoChange()
         }
         return passPlayer
@@ -97,7 +98,7 @@ struct StartingOver {
         return section
     }
 
-    /// Adds a note to the verdict that lists the steps after which the operator did not start over.
+    /// Notes in the verdict after which steps the operator did not start over.
     private func noteStepsWithoutBreak(in record: inout CaseRecord) {
         var lines: [String] = []
         for (index, step) in plan.section.steps.enumerated() where !record.section.breaks.contains(index + 1)
@@ -146,9 +147,9 @@ struct LearnUsualChanges: Phase {
         await lab.stepWatch.learn(since: first) { try? await system.survey(withData: true, after: first) }
     }
 
-    /// Whether the drill may save time by not starting over after a step that changes nothing.
+    /// Whether the drill may leave out the break after a step that changes nothing.
     ///
-    /// That needs the variant "started over" with an interruption after every step, and a section with enough steps.
+    /// At a break, the operator starts the section over.
     private var mayLeaveOutBreaks: Bool {
         guard let variant = plan.variant, variant.kind == .startedOver else { return false }
         let hasSingleBreak = plan.onlyBreak != nil || variant.afterStep != nil

@@ -7,7 +7,7 @@ import Surveys
 actor StepWatch {
     /// In a section with fewer steps than this, the operator starts over after every step, even if that is slow.
     static let fewestSteps = 5
-    /// If repeating the finished steps takes more seconds than this, surveys are taken to avoid needless repetitions.
+    /// Repeating the finished steps counts as slow if it takes more than this many seconds.
     private static let slowPass = 20.0
 
     /// Takes a survey of the lab.
@@ -15,7 +15,7 @@ actor StepWatch {
     /// This closure returns nil until ``learn(since:read:)`` sets it. Until then, every step is assumed to change the
     /// lab.
     private var read: @Sendable () async -> LabSurvey? = { nil }
-    /// The changes that the ledger's clients cause by writing to the stores, named as in `changes(from:to:)`.
+    /// The changes that the ledger's clients cause, such as a new file in a store's folder.
     private var changesByClients: Set<String> = []
     /// The parts of the lab that even the first survey could not read.
     private var unread: [LabSurvey.Unread] = []
@@ -43,11 +43,11 @@ actor StepWatch {
         previousSurvey = secondsOfRepeating > Self.slowPass ? await read() : nil
     }
 
-    /// Surveys the lab again, and returns whether only the ledger's clients have changed it since the previous survey.
+    /// Takes a new survey, and returns whether the lab is unchanged since the previous one.
     ///
-    /// When in doubt, the answer is false. That is so if a survey is missing, or if it has other gaps than the case's first
-    /// survey had. A gap is a part of the lab that could not be read.
+    /// Changes by the ledger's clients are ignored. If either survey is missing, the answer is false.
     func seesNoChange() async -> Bool {
+        // Both surveys must have the same unread parts as the first survey of the case.
         guard let before = previousSurvey.take(), before.unread == unread, let after = await read() else {
             return false
         }
@@ -59,15 +59,13 @@ actor StepWatch {
         Dictionary(grouping: survey.items) { "\($0.label) in \($0.within)" }
     }
 
-    /// Returns a name for each item that was added, changed or removed between two surveys.
-    ///
-    /// The name of an added item says only its kind and where it is, such as a new file in a certain folder. The
-    /// clients add files with different names each time, and these must all count as the same change.
+    /// Describes each item that was added, changed or removed between two surveys.
     private static func changes(from before: LabSurvey, to after: LabSurvey) -> Set<String> {
         let old = byName(before)
         let new = byName(after)
         var changes: Set<String> = []
         for (name, items) in new where old[name] == nil {
+            // The name is left out, so that all new files in one folder count as the same change.
             for item in items { changes.insert("new \(item.kind) in \(item.place): \(item.within)") }
         }
         for (name, items) in old where new[name] != items {

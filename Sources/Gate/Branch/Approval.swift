@@ -9,8 +9,8 @@ struct Approval {
     let digest: String
     /// The digest that a key signs to approve the files.
     ///
-    /// It covers the files' contents and modes, and the list of the base's commits that edit these files. Merging the change
-    /// makes that list longer, so the approval cannot be used twice. Commits that edit other files leave it valid.
+    /// It covers the files' contents, their modes, and their history in the base. Merging the change extends that history,
+    /// so an approval works only once.
     let subject: String
 
     /// Computes the approval for some changed files; nil if `files` is empty.
@@ -31,7 +31,7 @@ struct Approval {
         return Approval(files: paths, digest: digestForUser, subject: digestToSign)
     }
 
-    /// Returns git's listing of some files with their modes, followed by the ids of the base's commits that edit them.
+    /// Returns the `git ls-tree` output for some files, followed by the ids of their commits in the base.
     private static func modesAndHistory(of paths: [String], in changed: LabRepositories.Member) throws
         -> [String]
     {

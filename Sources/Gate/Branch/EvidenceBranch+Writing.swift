@@ -39,10 +39,11 @@ extension EvidenceBranch {
         return possibleChains.filter(\.store.hasChain)
     }
 
-    /// Returns the signed descriptions (seals) of the earlier commits of one evidence folder, the newest first.
+    /// Returns the seals (signatures) of the earlier commits of one evidence folder, the newest first.
     ///
-    /// - Parameter heads: The newest state of each of the folder's chains. The first one's `trail` identifies the folder.
+    /// - Parameter heads: The current end of each list of records in that folder.
     private func seals(ofFolderWith heads: [ChainHead], by keys: Set<PublicKey>) -> [EvidenceSeal] {
+        // `trail` is the name of a list. The first list's name identifies the folder.
         let folderID = heads.first?.trail
         return seals(by: keys).filter { $0.heads.first?.trail == folderID }
     }
@@ -81,10 +82,12 @@ extension EvidenceBranch {
         if canFastForward { try move(to: tips[0]) }
     }
 
-    /// One chain (list of records) of an evidence folder; `folder` is empty for verdicts, and `mutations/` for controls.
+    /// A list of records, with its subfolder in the evidence: `""` for verdicts, and `mutations/` for controls.
     private typealias Chain = (store: EvidenceStore, folder: String)
 
-    /// Verifies each chain of an evidence folder; returns the files that the chains list, and each chain's newest state.
+    /// Verifies the chains (lists of records) of an evidence folder.
+    ///
+    /// - Returns: The paths of the recorded files, and the current end of each chain.
     private static func verify(_ chains: [Chain], of store: EvidenceStore) throws
         -> (paths: [String], heads: [ChainHead])
     {

@@ -83,8 +83,7 @@ struct EvidenceBranch {
 
     /// Throws unless this git clone has the full history and fetches the evidence branch, as CI does.
     ///
-    /// The signature of an approval covers the list of all earlier commits that edit the approved files. In a shallow
-    /// clone, that list could differ from the list in CI.
+    /// An approval depends on the history of the approved files. A shallow clone may lack part of that history.
     func requireCompleteClone() throws {
         let remote = branches.remote ?? "origin"
         let isShallow = try repository.output("rev-parse", "--is-shallow-repository") == "true"

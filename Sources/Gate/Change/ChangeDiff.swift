@@ -5,8 +5,7 @@ struct ChangeDiff: Sendable, Equatable {
 
     /// Parses the output of `git diff --no-renames`.
     ///
-    /// - Throws: ``GateError`` with the line number for any other text, because a change that is not understood must
-    ///   not be judged.
+    /// - Throws: ``GateError`` if the text is not such a diff.
     init(diff: String) throws(GateError) {
         var reader = DiffReader(diff)
         files = try reader.files()

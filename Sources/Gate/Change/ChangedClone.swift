@@ -1,15 +1,15 @@
 import DrillManifest
 import Evidence
 
-/// The repository that contains the change, if that is not the project itself but one of its clones.
+/// A clone that contains the change.
 ///
-/// A clone is another repository of the user, such as the repository of an app. A profile copies it into the lab.
+/// A clone is a repository besides the project, such as that of an app. A profile copies it into the lab.
 struct ChangedClone: Sendable {
     /// The folder under which the rules see this repository's files, with a final slash, such as `clones/webapp/`.
     let pathPrefix: String
     /// The profiles that copy this repository into their labs.
     let profiles: Set<String>
-    /// What the gate knows about each of the ``profiles``, read once before the change and once after it.
+    /// Two outlines for each of the ``profiles``: one from before the change, and one from after it.
     let outlines: [ProfileOutline]
 
     /// Finds the changed repository among the repositories that the project's profiles copy into their labs.
@@ -21,7 +21,7 @@ struct ChangedClone: Sendable {
         let changed = lab.changed
         let project = lab.project
         let namesByProfile = names(of: changed.repository, among: clones)
-        // Profiles may give the repository different names. Sorting them and taking the first is repeatable.
+        // Profiles may name the repository differently. `min()` picks the same name every time.
         guard let name = namesByProfile.values.min() else {
             throw GateError(
                 "no profile in \(project.baseName) of \(project.repository.path) seeds \(changed.repository.path); "
@@ -37,7 +37,7 @@ struct ChangedClone: Sendable {
         return ChangedClone(pathPrefix: pathPrefix, profiles: Set(namesByProfile.keys), outlines: outlines)
     }
 
-    /// Returns the name that each profile gives to a repository, by profile; profiles that do not use it are left out.
+    /// Maps each profile to its name for `repository`, such as `webapp`; profiles without it are left out.
     private static func names(of repository: Repository, among clones: LabRepositories.ClonesByProfile)
         -> [String: String]
     {

@@ -24,7 +24,7 @@ struct ChangedFile: Sendable, Equatable {
     /// Whether the change creates the file.
     var isNew = false
 
-    /// The reason why the gate refuses a file of this mode under any rules; nil for a regular file.
+    /// Why the gate refuses this type of file, such as a symbolic link; nil for a regular file.
     var modeProblem: String? {
         switch newMode {
         case "120000": "is a symbolic link, and no rule can check its target"

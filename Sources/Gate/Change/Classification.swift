@@ -18,7 +18,7 @@ struct Classification: Sendable, Equatable {
     private(set) var problems: [String] = []
     /// The paths that need a person's approval, in the order of the files.
     private(set) var pathsToApprove: [String] = []
-    /// The names of the profiles that each changed file belongs to, by path; empty for a file that all profiles share.
+    /// For each changed path, the profiles that own it; empty for a file that all profiles share.
     private var owners: [String: Set<String>] = [:]
 
     /// Matches each changed file against the rules.
@@ -80,8 +80,8 @@ struct Classification: Sendable, Equatable {
     ) {
         for rule in matchingRules { addTouches(of: rule.classes, path: path, why: rule.why) }
         if Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) {
-            // A rule calls the file harmless, but drills may read it. The gate cannot tell whether a playbook
-            // (`ansible`) or the runbook (`recovery`) reads the file, so the file gets both classes.
+            // Drills may read this file, so it is not harmless. A playbook (`ansible`) or the runbook
+            // (`recovery`) could use it, so it gets both classes.
             addTouches(
                 of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")
         }
@@ -105,9 +105,9 @@ struct Classification: Sendable, Equatable {
         return matching.map(\.rule)
     }
 
-    /// Whether the rules that match a file say that it is harmless.
+    /// Whether these rules agree that a file is harmless.
     ///
-    /// Only rules that match by the path alone are asked. There must be at least one, and all must agree.
+    /// Rules with a `content` expression are ignored. If no rule is left, the answer is false.
     private static func declareHarmless(_ rules: [Rules.Rule]) -> Bool {
         let pathRules = rules.filter { $0.content == nil }
         return !pathRules.isEmpty && pathRules.allSatisfy(\.isHarmless)

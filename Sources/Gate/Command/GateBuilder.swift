@@ -15,7 +15,9 @@ struct GateBuilder {
     private var head: String { lab.project.head }
     private var configuration: GateConfiguration { applicable.configuration }
 
-    /// Whether evidence must be signed; with `gate --run`, it must be signed if the project has any trusted key.
+    /// Whether evidence must be signed.
+    ///
+    /// `--run` and `--approve` require that as soon as the project has a trusted key.
     private var requiresSignature: Bool {
         request.requiresSignature || (request.isForRun && !applicable.keys.isEmpty)
     }
@@ -54,20 +56,23 @@ struct GateBuilder {
         return gate
     }
 
-    /// Verifies the evidence with the trusted keys, and against the file that `--trusted-head` names, if there is one.
+    /// Verifies the evidence against the trusted keys and the optional `--trusted-head` file.
     private func verify(_ source: EvidenceSource) throws -> Trails {
         let trustedHead = try request.trustedHead.map { try ChainHead(contentsOf: URL(filePath: $0)) }
         return try Trails(in: source, trusting: applicable.keys, against: trustedHead)
     }
 
-    /// Converts all recorded cases of the verified evidence into verdicts, the oldest first.
+    /// Returns the verdicts in the verified evidence, the oldest first.
     private func readVerdicts(from trails: Trails, rowMaterials: RowMaterials) -> [ProvenVerdict] {
+        // This table lets a verdict count even if its runbook was checked out with CRLF line endings.
         let sectionDigests = rowMaterials.sectionDigestsByCRLFDigest(of: configuration.map.rows)
         var reader = VerdictReader(in: lab, sectionDigestsByCRLFDigest: sectionDigests)
         return trails.cases.map { reader.read($0) }
     }
 
-    /// Computes, for each profile, the digests of the inputs of its drills (``Material``) as they are after the change.
+    /// Returns the digests of each profile's materials after the change.
+    ///
+    /// A material is an input of a drill, such as the playbooks.
     private func materialsByProfile() throws -> [String: [Material: String]] {
         var byProfile: [String: [Material: String]] = [:]
         for profile in try project.profiles(at: head) {
@@ -83,7 +88,9 @@ struct GateBuilder {
         return byProfile
     }
 
-    /// Computes the digests that verdicts of `Apply` and of fidelity gates must match, for each profile with such checks.
+    /// Returns the digests of each profile's files, before and after the change.
+    ///
+    /// Only profiles with checks (`Apply` or fidelity gates) are included.
     private func digestsForChecks(from materials: [String: [Material: String]]) throws
         -> [String: ProfileDigests]
     {
@@ -114,17 +121,16 @@ struct GateBuilder {
         return try BadNightJudge(of: configuration.map.rows, checks: manifestChecks)
     }
 
-    /// Returns a message for each part of a changed runbook that no drill runs.
-    ///
-    /// Such a part is a step above the first heading, or a section for which the map has neither a drill nor a waiver
-    /// (a stated exception).
+    /// Returns a message for each undrilled part of a changed runbook.
     private func undrilledSections() throws -> [String] {
         // Runbooks are in the project, so a change in another repository cannot edit them.
         guard lab.isProjectChanged else { return [] }
         let runbooks = try changedRunbooks()
         let sortedRunbooks = runbooks.sorted { $0.key < $1.key }.map(\.value)
+        // A step above the first heading is in no section, so no drill runs it.
         let stepsAboveHeadings = sortedRunbooks.flatMap(\.problemsBeforeSections)
         let mapCheck = MapCheck(map: configuration.map, runbooks: runbooks, drills: [:], today: Day(Date()))
+        // A section needs no drill if the map has a waiver for it.
         let sectionsWithoutDrill = mapCheck.uncovered()
         return (stepsAboveHeadings + sectionsWithoutDrill).map(\.description)
     }
@@ -148,9 +154,9 @@ struct GateBuilder {
         return runbooks
     }
 
-    /// Returns a function that lists the files that a verdict depends on, and that were edited after the verdict's run.
+    /// Returns a function that tells which edited files have made a verdict outdated.
     ///
-    /// The list is incomplete if git no longer has the commit that was drilled.
+    /// Its answer is incomplete if git no longer has the drilled commit.
     private func makeChangedFilesLookup() -> @Sendable (ProvenVerdict) -> [String] {
         let profiles = change.configurationOfHead.profiles
         let projectHistory = History(of: lab.project)
@@ -165,9 +171,9 @@ struct GateBuilder {
         }
     }
 
-    /// Lists the files of a lab's other repositories that were edited after a verdict's run, as `clones/NAME/PATH`.
+    /// Lists the files that were edited in the clones since a verdict's run, such as `clones/webapp/values.yaml`.
     ///
-    /// - Parameter histories: The history of each of those repositories, by its name.
+    /// - Parameter histories: The history of each clone, by the clone's name.
     private static func pathsChanged(inClones histories: [String: History], since verdict: ProvenVerdict)
         -> [String]
     {

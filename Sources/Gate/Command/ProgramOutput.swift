@@ -38,9 +38,9 @@ package enum ProgramOutput {
 
     /// Writes out the buffered output; returns the `errno` if that fails, otherwise nil.
     ///
-    /// A closed pipe is not an error, because the reader wants no more. Only standard output is flushed. `fflush(nil)` would
-    /// block while another thread waits for a line from the terminal, because that thread holds standard input's lock.
+    /// A closed pipe is not an error, because the reader wants no more.
     package static func flush() -> Int32? {
+        // `fflush(nil)` would block while another thread reads from the terminal.
         guard fflush(stdout) != 0, errno != EPIPE else { return nil }
         return errno
     }

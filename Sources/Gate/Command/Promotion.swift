@@ -64,16 +64,17 @@ struct Promotion {
             decision: decision)
     }
 
-    /// Decides on a change, and also returns the approval that the results of `Apply` need; nil if they need none.
+    /// Decides on a change.
     ///
-    /// Only a first decision shows which results need an approval, such as lost data. If a person has already approved
-    /// exactly those results, the gate decides a second time, with that approval.
+    /// - Returns: The decision, and the approval needed for the outcome of `Apply`, such as lost data. The approval is nil
+    ///   if none is needed.
     private static func decide(_ change: ProposedChange, with gate: PromotionGate) throws -> (
         decision: Decision, outcomeApproval: Approval?
     ) {
         let firstDecision = try gate.decide(change.diff)
         let outcomeApproval = try change.approvalOfOutcome(in: firstDecision)
         guard change.isApproved(outcomeApproval) else { return (firstDecision, outcomeApproval) }
+        // A person has already approved this outcome, so the gate decides again with that approval.
         var approvedGate = gate
         approvedGate.isOutcomeApproved = true
         return (try approvedGate.decide(change.diff), outcomeApproval)

@@ -63,7 +63,7 @@ struct ProposedChange {
         }
         let isSameCommit = project.base == project.head
         var base = isSameCommit ? head : try project.repository.gateConfiguration(at: project.base)
-        // A new or deleted file exists in only one revision, so each configuration also needs the other's profiles.
+        // Only the head's profiles know a new file, and only the base's profiles know a deleted one.
         base.profilesOfOtherRevision = Array(head.profiles.values)
         head.profilesOfOtherRevision = Array(base.profiles.values)
         return (base, head)

@@ -13,9 +13,9 @@ package struct Shortfall {
         package let profile: String
         /// The name of the drill or the fidelity gate, or `Apply`.
         package let name: String
-        /// The name of the case; empty for a fidelity gate, and for `Apply` without `--after` and without a bad night.
+        /// The name of the case; empty for a fidelity gate or a plain `Apply`.
         package let `case`: String
-        /// For `Apply`, the way in which it runs: after a drill (`--after`), as a bad-night variant, both or neither.
+        /// The options for a run of `Apply`: the drill for `--after`, and the bad-night variant.
         package let changeCase: ChangeCase
         /// The duration of the last run that passed or failed, in seconds.
         package let lastSeconds: Double?
@@ -32,7 +32,7 @@ package struct Shortfall {
     package var base: String { promotion.lab.changed.base }
     /// The project's top folder.
     package var project: String { promotion.lab.project.repository.path }
-    /// Whether the project has a trusted key; without one, no evidence can count in CI.
+    /// Whether the project signs its evidence, which is so if it has a trusted key.
     package var isSigned: Bool { !promotion.applicable.keys.isEmpty }
 
     /// Lists the verdicts that the gate still needs, and the problems that new verdicts would not solve.
@@ -86,9 +86,7 @@ package struct Shortfall {
         }
     }
 
-    /// Returns the earlier runs of a case, whichever files they used.
-    ///
-    /// The cases of a drill are told apart by their names, and those of `Apply` only by their option `--after`.
+    /// Returns the earlier runs of a case, including outdated ones.
     private static func runs(
         of drillCase: RequiredDrill.Case, in drill: RequiredDrill, among verdicts: [ProvenVerdict]
     ) -> [ProvenVerdict] {
@@ -96,6 +94,7 @@ package struct Shortfall {
             verdict.profile == drill.profile && verdict.drill == drill.drill
                 && verdict.changeCase.afterDrill == drillCase.changeCase.afterDrill
         }
+        // For `Apply` and fidelity gates, the name of the case does not matter.
         guard kind(of: drill) == .drill else { return runs }
         return runs.filter { $0.case == drillCase.name }
     }
@@ -106,7 +105,7 @@ package struct Shortfall {
         return drill.isApply ? .apply : .fidelityGate
     }
 
-    /// Lists the reasons for the refusal that new verdicts would not remove.
+    /// Lists the gate's objections that drilling cannot fix, such as a missing approval.
     private static func decisionObstacles(in promotion: Promotion) -> [String] {
         var obstacles = promotion.decision.reasons
         let damagedControls = messages(in: promotion.decision, withRemedy: .restoreControls)
@@ -117,19 +116,19 @@ package struct Shortfall {
         return obstacles
     }
 
-    /// Lists the reasons why the labs' stand-ins keep verdicts from counting.
+    /// Lists the problems with the labs' stand-ins.
     ///
-    /// Missing grants are found in the policy, before any drill has run. If none is missing, the judged cases may show
-    /// other problems, such as a stand-in that cannot represent the case's fault.
+    /// A stand-in needs a grant, which is a permission in the policy. If grants are missing, only those are listed.
     private static func standInProblems(in promotion: Promotion) -> [String] {
         let missingGrants = promotion.decision.drills.flatMap { drill in
             promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
         }
         if !missingGrants.isEmpty { return missingGrants }
+        // A stand-in can have other problems too, such as being unable to show a case's fault.
         return messages(in: promotion.decision, withRemedy: .realComponentOrGrant)
     }
 
-    /// Returns the messages of all obstacles, in all cases, that this action would remove.
+    /// Returns the message of each obstacle that has this remedy.
     private static func messages(in decision: Decision, withRemedy remedy: Obstacle.Remedy) -> [String] {
         let obstacles = decision.drills.flatMap(\.cases).flatMap(\.obstacles)
         return obstacles.filter { $0.remedy == remedy }.map(\.message)
@@ -153,9 +152,9 @@ package struct Shortfall {
         return obstacles + promotion.folders.compactMap(\.backupOutputProblem)
     }
 
-    /// Returns a message for each working tree that differs from the commit that the gate judges.
+    /// Checks that each repository has the right commit checked out, and returns the problems.
     ///
-    /// A drill runs with the files in the working trees. If those files differ, the drill's verdict would not count.
+    /// Drills use the working trees. Their verdicts count only if those match the commits that the gate judges.
     private static func workingTreeObstacles(in promotion: Promotion) throws -> [String] {
         let changed = promotion.lab.changed
         var obstacles: [String] = []
@@ -165,7 +164,7 @@ package struct Shortfall {
                 "\(changed.baseName) has commits that the change lacks: git merge \(changed.baseName)")
         }
         for member in repositoriesToDrill(in: promotion) {
-            // The gate judges every repository without the change at its base, so that base must be checked out there.
+            // Only one repository contains the change. All others must have their base checked out.
             let containsChange = member.repository.path == changed.repository.path
             if let problem = try checkoutProblem(of: member, mustBeAtBase: !containsChange) {
                 obstacles.append(problem)
@@ -174,7 +173,9 @@ package struct Shortfall {
         return obstacles
     }
 
-    /// Returns a message if a repository has uncommitted files, or if it must have its base checked out and does not.
+    /// Checks a repository's working tree, and returns the problem; nil if there is none.
+    ///
+    /// All files must be committed. With `mustBeAtBase`, they must also equal those of the base.
     private static func checkoutProblem(of member: LabRepositories.Member, mustBeAtBase: Bool) throws
         -> String?
     {
@@ -184,7 +185,7 @@ package struct Shortfall {
             return "\(path) has files that are not committed\(files): commit or stash them"
         }
         guard mustBeAtBase else { return nil }
-        // In a repository without the change, `head` is the base.
+        // The change is in another repository, so `member.head` is the same commit as the base.
         let baseTree = try member.repository.treeID(at: member.head)
         if checkedOutTree == baseTree { return nil }
         return "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
@@ -209,13 +210,14 @@ package struct Shortfall {
 }
 
 extension GateConfiguration {
-    /// Returns a message for each stand-in of a profile that the policy does not allow for one of these classes.
+    /// Returns a message for each grant that is missing or expired.
     ///
-    /// `parity.yml` says for which classes a stand-in matters. For each of them, the policy needs an unexpired grant.
+    /// A grant is an entry in the policy. It allows one stand-in for one change class, such as `vault`.
     fileprivate func missingGrants(in profile: String, for classes: [ChangeClass]) -> [String] {
         var messages: [String] = []
         let replacedComponents = components(of: profile).filter { $0.kind != .same }
         for part in replacedComponents {
+            // `part.changeClasses` comes from `parity.yml`. Only these classes need a grant.
             for changeClass in classes where part.changeClasses.contains(changeClass) {
                 let grants = policy.grants(for: part.standIn, replacing: part.component, in: changeClass)
                 if grants.contains(where: { $0.isValid(at: Date()) }) { continue }

@@ -27,12 +27,11 @@ package struct GateConfiguration: Sendable {
     let standIns: [String: ParityManifest]
     /// The profiles that the map or the policy names.
     let profiles: [String: ProfileOutline]
-    /// The profiles as they are in the other revision: the head if this is the base's configuration, and otherwise the base.
+    /// The profiles on the other side of the change: the new ones if ``profiles`` has the old ones, and vice versa.
     ///
-    /// The gate asks whether a profile depends on a changed file. A new file exists only after the change, and a deleted
-    /// file only before it. So the gate must ask the profiles of both revisions.
+    /// The gate needs both: only the new profiles know an added file, and only the old ones know a deleted file.
     var profilesOfOtherRevision: [ProfileOutline] = []
-    /// The other repository that contains the change, such as an app's; nil if the change is in the project itself.
+    /// The changed repository, such as an app's; nil if the change is in the project itself.
     var clone: ChangedClone?
 
     /// The names of the profiles that have a manifest.
@@ -70,12 +69,11 @@ package struct GateConfiguration: Sendable {
         try requireKnownProfilesInPolicy()
     }
 
-    /// Returns the names of the profiles in the map, and of the profiles in the policy that have a manifest in `drills/`.
-    ///
-    /// The map names only profiles that have a drill. A profile that `drillctl init` has just drafted may have none yet.
+    /// Returns the names of the profiles in the map or in the policy.
     private static func profileNames(
         in map: RecoveryMap, and policy: Policy, reading read: (String) throws(GateError) -> String
     ) -> Set<String> {
+        // A new profile may have no drill yet, so it is not in the map. It counts if it has a manifest in `drills/`.
         let policyProfiles = policy.checks.keys.filter { name in
             let manifest = try? read("drills/\(name)/\(ProfileMaterials.manifest)")
             return manifest != nil
@@ -94,9 +92,9 @@ package struct GateConfiguration: Sendable {
     /// Returns the components of production that a profile's `parity.yml` lists.
     func components(of profile: String) -> [ParityManifest.Component] { standIns[profile]?.components ?? [] }
 
-    /// Returns hints that advise adding `Apply` to the policy, for those of these classes that lack it.
+    /// Suggests adding `Apply` to the policy for each class that lacks it.
     ///
-    /// There is at most one hint for each of the user's own profiles. The built-in profiles get none.
+    /// Each of the user's profiles gets at most one hint. The built-in profiles get none.
     func unappliedClasses(among classes: Set<ChangeClass>) -> [String] {
         usersProfiles.keys.sorted().compactMap { profile in
             let missing = classes.sorted().filter { changeClass in lacksApply(changeClass, in: profile) }
@@ -122,11 +120,11 @@ package struct GateConfiguration: Sendable {
         return (profiles.values + profilesOfOtherRevision).contains { $0.isBound(to: path) }
     }
 
-    /// Whether a file affects how changes are judged; editing such a file always needs a person's approval.
+    /// Whether a file controls the gate, CI or a drill's checks; a person must approve any edit of it.
     func judgesChanges(_ path: String) -> Bool {
         let pathInRepository = clone?.pathInClone(of: path) ?? path
         if pathInRepository.lies(in: Self.gateAndCIPaths) { return true }
-        // A file also affects the judgement if it defines what a drill tests, as the script of a probe does.
+        // A drill's checks are defined by files such as a probe's script.
         if let clone { return clone.isNamedByChecks(path) }
         return profiles.values.contains { $0.isJudged(by: path) }
     }

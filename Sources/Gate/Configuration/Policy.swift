@@ -70,7 +70,9 @@ struct Policy: Sendable {
     let grants: [Grant]
     /// The checks (`Apply` and fidelity gates) that must pass in addition to the drills, by profile and change class.
     let checks: [String: [ChangeClass: [String]]]
-    /// Whether each case of a manifest needs a control: a run with an empty runbook section, which must fail.
+    /// Whether each case needs a control, which is a failed run with an empty runbook section.
+    ///
+    /// Profiles without a manifest need none.
     let emptySectionMustFail: Bool
     /// Whether the bad-night variants of each required case must pass too.
     let badNightMustPass: Bool

@@ -14,9 +14,9 @@ struct ProfileOutline: Sendable {
     let version: ProfileManifest.Version?
     /// The path of the runbook, and the paths of the scripts and folders that the runbook's steps may use.
     private let runbookPaths: [String]
-    /// The files that all verdicts of the profile depend on; after any edit of one, all its drills must run again.
+    /// If one of these files changes, all drills of the profile must run again.
     private let boundPaths: Set<String>
-    /// The files and folders that define what the profile's drills and checks test.
+    /// The files and folders that define the profile's tests, such as a probe's script.
     private let judgingPaths: [String]
 
     /// Reads a profile's manifest in one revision, and derives from it which files matter to the gate.

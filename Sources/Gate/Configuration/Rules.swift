@@ -34,7 +34,7 @@ struct Rules: Sendable {
             paths = try fields.require("paths").strings()
             content = try fields["content"]?.string()
             readsWholeFile = try fields["wholeFile"]?.bool() ?? false
-            // The key `why` must be there, but may have no value. So `require` is used only to report a missing key.
+            // An empty `why:` is allowed. If the key is missing altogether, `require` throws.
             let hasWhyKey = try node.entries().contains { $0.key == "why" }
             let whyNode = hasWhyKey ? fields["why"] : try fields.require("why")
             why = try whyNode?.string() ?? ""

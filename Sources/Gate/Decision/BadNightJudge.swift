@@ -4,7 +4,7 @@ import StrictYAML
 
 /// Knows which bad-night variants each case has, so that the gate can require a verdict for each variant.
 struct BadNightJudge: Sendable {
-    /// Each bad-night variant that can run: its name, and the map's row that lists the original case.
+    /// The names of the runnable bad-night variants, each with its drill's row in the map.
     private let variants: [(row: RecoveryMap.Row, name: String)]
 
     /// Derives the bad-night variants of all cases in these rows of the map.

@@ -2,9 +2,9 @@ import Evidence
 import Foundation
 import Runbooks
 
-/// The digests that a profile's verdicts of `Apply` and of the fidelity gates must match in order to count.
+/// Digests of a profile's files; a verdict of `Apply` or of a fidelity gate counts only if it matches them.
 struct ProfileDigests: Sendable {
-    /// The digest of each input of the profile's runs (``Material``), as it is after the change.
+    /// The digests of the profile's inputs (``Material``) after the change.
     var head: [Material: String] = [:]
     /// The digest of the lab's files before the change; a run of `Apply` counts only if it started from these files.
     var base: String?
@@ -22,7 +22,7 @@ struct CaseJudge {
     let configuration: GateConfiguration
     /// All verdicts, the oldest first.
     let verdicts: [ProvenVerdict]
-    /// Returns the digests of the inputs (``Material``) of the drill in a row of the map, as they are after the change.
+    /// Returns the digests of a drill's inputs (``Material``) after the change.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
     let requiresSignature: Bool
     let now: Date
@@ -83,12 +83,12 @@ struct CaseJudge {
         }
     }
 
-    /// Returns the newest reliable verdict that used these inputs and reports what a change does; nil if there is none.
+    /// Returns the newest reliable verdict of `Apply` or `Plan` with these inputs; nil if there is none.
     private func newestReportOfChange(
         among oldestFirst: [ProvenVerdict], withInputs inputs: [Material: String]
     ) -> ProvenVerdict? {
         oldestFirst.last { verdict in
-            // Besides `Apply`, the fidelity gate `Plan` reports what a change does.
+            // A verdict of `Plan` is recognized by its `change` report.
             let reportsChange = verdict.kind == .apply || verdict.change != nil
             return reportsChange && verdict.materials == inputs
                 && verdict.isReliable(requiringSignature: requiresSignature)
@@ -102,7 +102,7 @@ struct CaseJudge {
         let classes: Set<ChangeClass>
     }
 
-    /// Judges one case by its verdicts; the result has the obstacles, or else the warnings of the verdict that counts.
+    /// Judges one case by its verdicts.
     private func state(
         named name: String, from oldestFirst: [ProvenVerdict], against requirement: Requirement
     ) -> RequiredDrill.Case {
@@ -110,6 +110,7 @@ struct CaseJudge {
         var result = RequiredDrill.Case(name: name, obstacles: obstacles)
         guard obstacles.isEmpty else { return result }
 
+        // The case has passed. Collect its warnings.
         let withSameInputs = oldestFirst.filter { $0.materials == requirement.materials }
         let passedOrFailed = withSameInputs.filter { $0.result != .unproven }
         let acceptedVerdict = passedOrFailed.last { $0.isReliable(requiringSignature: requiresSignature) }
@@ -133,8 +134,7 @@ struct CaseJudge {
 
     /// Explains why no verdict of a case counts; empty if a verdict counts.
     ///
-    /// The verdicts are narrowed down in steps. If a step leaves none, the obstacle names that step's condition.
-    /// Otherwise the newest verdict that is left decides.
+    /// The newest verdict that gets through all filters decides. If a filter leaves none, the obstacle says why.
     private func obstacles(among newestFirst: [ProvenVerdict], against requirement: Requirement) -> [Obstacle]
     {
         let signed = requiresSignature ? newestFirst.filter(\.isTrusted) : newestFirst

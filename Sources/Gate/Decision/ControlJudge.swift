@@ -10,7 +10,7 @@ struct ControlJudge: Sendable {
     let controls: [ProvenVerdict]
     /// The errors from verifying the controls' evidence; if there are any, no control counts.
     var problems: [String] = []
-    /// Each profile's cases, probes and stores after the change; a profile without a manifest needs no control.
+    /// Each profile's cases, probes and stores after the change; profiles without a manifest are left out.
     let checks: [String: ManifestChecks]
     let requiresSignature: Bool
 
@@ -50,13 +50,11 @@ struct ControlJudge: Sendable {
         row.section != Runbook.noSection && !manifest.healsItself(drill: row.drill, case: caseName)
     }
 
-    /// Picks the run by which a case's control is judged; nil if the list is empty.
-    ///
-    /// This is the newest run that has failed as it should, or that has passed. A pass decides even if it is unsigned,
-    /// because it shows that the lab may recover without the runbook. Without such a run, the newest run is picked.
+    /// Returns the newest control with a clear result, or else the newest control; nil for an empty list.
     private func decidingControl(among oldestFirst: [ProvenVerdict]) -> ProvenVerdict? {
         let conclusive = oldestFirst.last { control in
             let isValidFailure = flaw(of: control) == nil
+            // Even an unsigned pass is a clear result: the lab may recover without the runbook.
             return isValidFailure || control.result == .passed
         }
         return conclusive ?? oldestFirst.last

@@ -17,7 +17,7 @@ enum JUnit {
         return suite.text
     }
 
-    /// Returns the outcome of the test that stands for the change itself; nil if that test has passed.
+    /// Returns the outcome of the JUnit test named "the change"; nil if it has passed.
     private static func outcomeOfChange(in report: DecisionJSON) -> JUnitSuite.Outcome? {
         if report.decision == "cannot tell" { return .error }
         return report.reasons.isEmpty ? nil : .failure

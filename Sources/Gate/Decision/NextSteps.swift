@@ -43,8 +43,7 @@ enum NextSteps {
     private static func commands(for decision: Decision, under configuration: GateConfiguration, base: String)
         -> [String]
     {
-        // Controls run first. A drill's evidence records which controls exist at that time, so that the gate notices if
-        // one of them is removed later.
+        // Controls run first. A drill's evidence lists them, so the gate notices if one is deleted later.
         var lines = decision.drills(needing: [.control, .signedControl]).map(controlCommand)
         let toRun = decision.drills(needing: [.drill, .signedDrill])
         for profile in Set(toRun.map(\.profile)).sorted() {
@@ -110,9 +109,8 @@ enum NextSteps {
     }
 
     /// Returns the command that runs a drill's missing controls, which are runs with an empty runbook section.
-    ///
-    /// The command has `--new`, because it could otherwise reuse an earlier control that does not count.
     private static func controlCommand(for drill: RequiredDrill) -> String {
+        // Without `--new`, the command could reuse an earlier control that does not count.
         var line =
             "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"
         let casesThatCanHaveControl = drill.cases.filter { !$0.isVariant }

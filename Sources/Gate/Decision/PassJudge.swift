@@ -19,7 +19,7 @@ struct PassJudge {
         return obstacles
     }
 
-    /// Lists the reasons why a passed verdict counts for no change at all, such as its age or unproven isolation.
+    /// Lists the problems of the run itself, such as its age or unproven isolation.
     private func problemsOfRun(_ verdict: ProvenVerdict) -> [Obstacle] {
         let run = "run \(verdict.run)"
         var messages: [String] = []
@@ -65,7 +65,7 @@ struct PassJudge {
         return unreported.map { .drill("run \(verdict.run) does not say what stood in for \($0)") }
     }
 
-    /// Returns an obstacle for each stand-in in the verdict that `parity.yml` does not list, or that a class does not allow.
+    /// Returns an obstacle for each stand-in of the verdict that is unknown, or is not allowed for these classes.
     private func unsuitableStandIns(
         of verdict: ProvenVerdict, in profile: String, for classes: Set<ChangeClass>
     )
@@ -91,12 +91,11 @@ struct PassJudge {
             ?? ParityManifest.Component.builtIn(named: component)
     }
 
-    /// Explains why a verdict with this stand-in does not count for a change class; nil if it counts.
+    /// Explains why a stand-in is not allowed for a change class; nil if it is allowed.
     ///
-    /// It counts if the stand-in can represent the verdict's fault, and an unexpired grant in the policy allows the
-    /// stand-in.
+    /// The stand-in must be able to represent the fault, and needs an unexpired grant in the policy.
     ///
-    /// - Parameter part: The entry in `parity.yml` for the component that the stand-in replaces.
+    /// - Parameter part: The replaced component's entry in `parity.yml`.
     private func problem(
         with substitution: Substitution, as part: ParityManifest.Component, of verdict: ProvenVerdict,
         for changeClass: ChangeClass
@@ -128,10 +127,11 @@ struct PassJudge {
         return [Obstacle(message: message, remedy: .realComponentOrGrant)]
     }
 
-    /// Whether the policy's unexpired grants allow an outside host for all these classes; false if they allow it for none.
+    /// Whether the policy's grants allow an outside host for all these classes.
     private func isGranted(_ host: String, for classes: Set<ChangeClass>) -> Bool {
         let grants = configuration.policy.grants.filter { $0.hosts.contains(host) && $0.isValid(at: now) }
         let grantedClasses = grants.flatMap(\.classes)
+        // Even if `classes` is empty, the host needs a grant.
         return !grantedClasses.isEmpty && classes.isSubset(of: grantedClasses)
     }
 }

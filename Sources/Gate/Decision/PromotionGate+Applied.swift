@@ -3,16 +3,17 @@ import DrillManifest
 import Evidence
 import Runbooks
 
-/// Finds the further runs and approvals that a change needs because of what it did when it was applied to a lab.
+/// Uses the results of `Apply` to find which other runs and approvals a change needs.
 extension PromotionGate {
-    /// Judges each required case of `Apply`; the first is the plain case, which has no `--after` and no bad night.
+    /// Judges each required case of `Apply`.
     ///
-    /// Another case is required if the policy asks for it, or if an earlier run of that case failed or lost data.
+    /// The plain case (no `--after`, no bad night) is always required, and comes first.
     func casesOfApply(in profile: String, judgedBy judgeCase: (ChangeCase) -> RequiredDrill.Case)
         -> [RequiredDrill.Case]
     {
         let plain = judgeCase(.plain)
         let harmfulRuns = harmfulRunsOnRestoredData(in: profile)
+        // The policy can require more cases. A case that has failed or lost data before is required too.
         let otherCases = casesRequiredByPolicy(after: plain) + harmfulRuns.map(\.changeCase)
         var cases = [plain]
         for changeCase in otherCases.distinct {
@@ -27,7 +28,7 @@ extension PromotionGate {
         return cases
     }
 
-    /// Returns an obstacle which tells the user that a case is required because this earlier run failed or lost data.
+    /// Explains why a case must run again: its earlier run failed or lost data.
     private static func reasonToRepeat(_ harmful: ProvenVerdict) -> Obstacle {
         let result =
             harmful.result == .failed
@@ -35,10 +36,9 @@ extension PromotionGate {
         return .drill("it is required, since run \(harmful.run) \(result)")
     }
 
-    /// Lists the extra cases of `Apply` that the policy requires: bad-night variants, and runs on data from real backups.
+    /// Lists the extra cases of `Apply` that the policy requires: bad nights, and runs on real backups.
     ///
-    /// - Parameter plain: The judged case without `--after` and without a bad night. Its verdict says which data was
-    ///   touched.
+    /// - Parameter plain: The result of the ordinary `Apply`. It says which data the change touches.
     private func casesRequiredByPolicy(after plain: RequiredDrill.Case) -> [ChangeCase] {
         var required: [ChangeCase] = []
         // If no changed file could take effect in the lab, a bad night has nothing to test.
@@ -53,10 +53,9 @@ extension PromotionGate {
         return required
     }
 
-    /// Returns the runs on this base that applied a change to restored data (`apply --after`), and failed or lost data.
+    /// Returns the runs of `apply --after` on this base that failed or lost data.
     ///
-    /// It does not matter which change a run applied. It may be an earlier version of this change, and the gate cannot
-    /// know whether a later edit has fixed the problem.
+    /// Runs of other changes count too. They may have tested an earlier version of this change, with the same bug.
     private func harmfulRunsOnRestoredData(in profile: String) -> [ProvenVerdict] {
         guard let base = profiles[profile]?.base else { return [] }
         var runs = verdicts.filter { verdict in
@@ -72,7 +71,7 @@ extension PromotionGate {
         }
     }
 
-    /// Adds to a case the results of `Apply` that a person must approve, and an obstacle until they are approved.
+    /// Records what a person must approve in a case, and blocks the case until that is approved.
     func addingApprovals(to drillCase: RequiredDrill.Case, in profile: String) -> RequiredDrill.Case {
         guard let verdict = drillCase.countedVerdict, let change = verdict.change else { return drillCase }
         var result = drillCase
@@ -90,19 +89,16 @@ extension PromotionGate {
         return result
     }
 
-    /// Describes each loss that the user allowed with `--may-differ`, as a text for a person to approve.
+    /// Describes each loss that the user allowed with `--may-differ`, for a person to approve.
     ///
-    /// - Parameter afterDrill: The drill that restored the lab's data before the change was applied, if any. The text
-    ///   names it, so that an approval for the lab's sample data does not cover data from a real backup.
+    /// - Parameter afterDrill: The drill given to `--after`; nil without that option.
     private static func allowedLosses(in change: Verdict.ChangeReport, afterDrill: String?) -> [String] {
+        // The text names the drill, so that an approval for sample data does not cover a real backup.
         let suffix = afterDrill.map { " after \($0)" } ?? ""
         return change.mayDiffer.sorted().map { "`\($0)` may be lost or changed\(suffix)" }
     }
 
-    /// Describes the changed files that had no effect in the lab, and the scheduled jobs that the change left behind.
-    ///
-    /// Normally, a person must approve both. A manifest with a `schema` below 4 has milder rules: the jobs are only
-    /// warnings, and the files need an approval only if no file at all took effect.
+    /// Lists two problems of an `Apply` run: files that had no effect in the lab, and leftover scheduled jobs.
     private func unappliedFilesAndLeftoverJobs(of verdict: ProvenVerdict, in profile: String) -> (
         toApprove: [String], warnings: [String]
     ) {
@@ -110,6 +106,7 @@ extension PromotionGate {
         let jobs = leftoverJobs(after: verdict)
         let hasMilderRules = configuration.profiles[profile]?.version?.judgesChangesBySurvey == false
         guard hasMilderRules else { return (toApprove: files + jobs, warnings: []) }
+        // Below `schema: 4`, jobs are only warnings, and files need approval only if none took effect.
         let noFileTookEffect = verdict.cause == .notApplied
         return (toApprove: noFileTookEffect ? files : [], warnings: jobs)
     }
@@ -128,7 +125,9 @@ extension PromotionGate {
         }
     }
 
-    /// Returns the newest reliable pass of a drill with the current files of a verdict's profile, on the same provider.
+    /// Returns the newest passed drill with the same profile and provider as `applied`.
+    ///
+    /// The drill must have used the current files.
     private func newestPassedDrill(comparableTo applied: ProvenVerdict) -> ProvenVerdict? {
         let rowsOfProfile = configuration.map.rows.filter { $0.profile == applied.profile }
         let currentInputsOfEachDrill = rowsOfProfile.map(materials)
@@ -141,10 +140,7 @@ extension PromotionGate {
         }
     }
 
-    /// Returns hints that suggest `realBackupsMustPass` for the policy.
-    ///
-    /// There is a hint if the change touches data that a drill restores from real backups, but no required case applies
-    /// the change to that restored data.
+    /// Suggests `realBackupsMustPass` if the change touches data, but is not tried on that data's real backup.
     func untriedRealBackups(in checks: [RequiredDrill]) -> [String] {
         var notes: [String] = []
         for check in checks {
@@ -159,10 +155,9 @@ extension PromotionGate {
         return notes
     }
 
-    /// Finds and judges the extra drills that are required because the applied change has touched data.
+    /// Finds and judges the drills that restore the data touched by the change.
     ///
-    /// For example, a change that alters a database requires the drill that restores this database. Drills that are
-    /// already in `required` are left out.
+    /// For example, a change to a database requires that database's restore drill. Drills in `required` are left out.
     func restoringDrills(after checks: [RequiredDrill], besides required: [RequiredDrill]) -> [RequiredDrill]
     {
         var drills: [RequiredDrill] = []
@@ -199,7 +194,7 @@ extension PromotionGate {
         return reasons.distinct
     }
 
-    /// Returns the change classes of a check for which its profile has no drill and no other check.
+    /// Returns the change classes that only this check covers in its profile.
     private func classesCoveredOnly(by check: RequiredDrill, among checks: [RequiredDrill]) -> Set<
         ChangeClass
     > {
@@ -226,16 +221,14 @@ extension RequiredDrill {
         profile == row.profile && drill == row.drill && section == row.section
     }
 
-    /// The verdict that counts for the check's first case, which has no `--after` and no bad night; nil if none counts.
+    /// The verdict that counts for the plain case (no `--after`, no bad night); nil if none counts.
     ///
-    /// A verdict that only waits for a person's approval already counts here.
+    /// A missing approval is ignored here.
     fileprivate var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
 }
 
 extension RequiredDrill.Case {
-    /// The verdict of `Apply` or `Plan` that counts for the case; nil if none counts.
-    ///
-    /// A verdict that only waits for a person's approval already counts here.
+    /// The case's verdict of `Apply` or `Plan`; nil if there is any obstacle other than a missing approval.
     fileprivate var countedVerdict: ProvenVerdict? {
         obstacles.allSatisfy { $0.remedy == .approval } ? applied : nil
     }

@@ -14,13 +14,13 @@ struct PromotionGate: Sendable {
     let verdicts: [ProvenVerdict]
     /// The errors from verifying the evidence; if there is any, the gate refuses every change that needs evidence.
     var evidenceProblems: [String] = []
-    /// One message for each section that no drill runs, in the runbooks that the change edits.
+    /// One message for each section without a drill; only edited runbooks are searched.
     var undrilledSections: [String] = []
     /// Whether evidence counts only if a trusted key signed it.
     let requiresSignature: Bool
-    /// The paths that need a person's approval under the configuration of the base or of the change.
+    /// The changed files that a person must approve, by the old rules or by the new ones.
     var pathsToApprove: [String] = []
-    /// Whether a person has approved the files in ``pathsToApprove``, with exactly their contents after the change.
+    /// Whether a person has approved the new contents of the files in ``pathsToApprove``.
     var areFilesApproved = false
     /// Whether a person has approved the results of `Apply`, such as lost data or files that had no effect in the lab.
     var isOutcomeApproved = false
@@ -28,7 +28,7 @@ struct PromotionGate: Sendable {
     var asked: Set<ChangeClass> = []
     /// The present time, to compute the age of evidence.
     let now: Date
-    /// Returns the digests of the inputs (``Material``) of the drill in a row of the map, as they are after the change.
+    /// Returns the digests of a drill's inputs (``Material``) after the change.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
     /// The digests that verdicts of `Apply` and of the fidelity gates must match, by the profile's name.
     var profiles: [String: ProfileDigests] = [:]
@@ -69,7 +69,7 @@ struct PromotionGate: Sendable {
         return ["a person has to decide, because the gate relies on: \(paths.joined(separator: ", "))"]
     }
 
-    /// Returns a reason to refuse the change for each part of it that nothing can test, and for damaged evidence.
+    /// Lists reasons to refuse the change: untested classes, sections and files, and damaged evidence.
     private func gapsInEvidence(
         for classes: [ChangeClass], in classification: Classification, checks: [RequiredDrill]
     ) -> [String] {
@@ -120,9 +120,6 @@ struct PromotionGate: Sendable {
     }
 
     /// Returns reasons to refuse the change if no drill and no check covers a class.
-    ///
-    /// If no profile covers the class, there is one reason. Otherwise there is one for each profile that has a changed
-    /// file of the class, but does not cover it.
     private func missingDrills(
         for changeClass: ChangeClass, in classification: Classification, checks: [RequiredDrill]
     ) -> [String] {
@@ -131,13 +128,14 @@ struct PromotionGate: Sendable {
         let coveredProfiles = Set(profilesWithDrill + profilesWithCheck)
         let problem = "has no drill in \(GateConfiguration.mapFile), so nothing can show that it is safe"
         guard !coveredProfiles.isEmpty else { return ["class \(changeClass) \(problem)"] }
+        // Each profile with a changed file of this class needs its own drill or check.
         let uncoveredProfiles = classification.profiles(touching: changeClass).subtracting(coveredProfiles)
         return uncoveredProfiles.sorted().map { "class \(changeClass) of profile \($0) \(problem)" }
     }
 
-    /// Returns a reason to refuse the change for each real component that a class needs and a changed profile lacks.
+    /// Returns a reason to refuse the change for each stand-in that cannot test this class.
     ///
-    /// For example, the class `storage` needs the real Longhorn. A profile with a stand-in for it cannot test that class.
+    /// For example, the class `storage` needs the real Longhorn, and local volumes cannot test it.
     private func missingComponents(for changeClass: ChangeClass, in classification: Classification)
         -> [String]
     {
@@ -171,7 +169,7 @@ struct PromotionGate: Sendable {
         return checks
     }
 
-    /// Whether a check (`Apply` or a fidelity gate) of a profile must pass because of a change class.
+    /// Whether a change class requires this check, such as `Apply` or `Plan`, in this profile.
     private func isRequired(
         _ check: String, of profile: String, for changeClass: ChangeClass, in classification: Classification
     ) -> Bool {
@@ -179,7 +177,7 @@ struct PromotionGate: Sendable {
         guard listedChecks.contains(check) else { return false }
         let profileOwnsChangedFile = classification.profiles(touching: changeClass).contains(profile)
         if profileOwnsChangedFile { return true }
-        // No file of this class has changed in the profile. But if the class has no drill, only a fidelity gate can test it.
+        // If a class has no drill, its fidelity gates must also pass when a shared file changes or `--class` names it.
         let isFidelityGate = check != Verdict.applySuite
         let hasDrill = !rows(covering: changeClass).isEmpty
         return isFidelityGate && !hasDrill && concernsAllProfiles(changeClass, in: classification)
@@ -217,10 +215,7 @@ struct PromotionGate: Sendable {
         return required.map { state(of: $0.row, for: $0.classes) }
     }
 
-    /// Returns the rows of the map that one change class requires.
-    ///
-    /// A drill for the class must pass in each profile that has the drill and owns a changed file of the class. If there
-    /// is no such profile, the drill is required only if the class concerns all profiles. One profile is then enough.
+    /// Returns the map's rows for the drills that a change class requires.
     private func requiredRows(for changeClass: ChangeClass, in classification: Classification) -> [RecoveryMap
         .Row]
     {
@@ -231,8 +226,10 @@ struct PromotionGate: Sendable {
         for rowsOfDrill in rowsByDrill.values {
             let rowsOfChangedProfiles = rowsOfDrill.filter { changedProfiles.contains($0.profile) }
             if !rowsOfChangedProfiles.isEmpty {
+                // The drill must pass in each changed profile that has it.
                 required += rowsOfChangedProfiles
             } else if classConcernsAllProfiles {
+                // A shared file has changed, or `--class` names the class. A pass in one profile is enough.
                 required += rowsOfBestProfile(among: rowsOfDrill, for: changeClass)
             }
         }

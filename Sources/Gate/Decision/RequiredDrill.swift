@@ -19,11 +19,11 @@ struct RequiredDrill: Sendable {
         var earlierFailures: String?
         /// The problems that the accepted run noticed, but that did not change its result.
         var warnings: [String] = []
-        /// For `Apply`, the way in which it runs: after a drill (`--after`), as a bad-night variant, both or neither.
+        /// How `Apply` runs in this case: with or without `--after`, and with or without a bad night.
         var changeCase = ChangeCase.plain
         /// The results that a person must approve before the verdict counts, such as a loss that `--may-differ` allowed.
         var toApprove: [String] = []
-        /// For the checks `Apply` and `Plan`, the newest verdict that used this change's files, even if it did not pass.
+        /// The newest verdict of `Apply` or `Plan` for this change, passed or not.
         var applied: ProvenVerdict?
         /// Whether the case is a bad-night variant of another case.
         var isVariant = false
@@ -41,9 +41,9 @@ struct RequiredDrill: Sendable {
     /// The change classes that require this drill.
     let classes: [ChangeClass]
     var cases: [Case]
-    /// The data that the change has touched and that this drill restores, if that is why the drill is required.
+    /// The data that the change touches and this drill restores.
     ///
-    /// It is empty if a change class requires the drill.
+    /// It is empty if a change class already requires the drill.
     var touchedData: [String] = []
 
     /// Whether this is the check `Apply`.

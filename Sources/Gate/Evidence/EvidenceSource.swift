@@ -38,8 +38,7 @@ struct EvidenceSource {
 
     /// Returns the evidence folders on this machine that the gate reads.
     ///
-    /// If the user has named a folder, with `--evidence` (`path`) or in DRILL_EVIDENCE, only that folder is read.
-    /// Otherwise the default folder of each git worktree is read, or no folder if `readsOnlyBranch` is true.
+    /// - Parameter path: The value of `--evidence`; nil without that option.
     private static func localFolders(named path: String?, in project: String, readsOnlyBranch: Bool) throws
         -> [EvidenceStore]
     {
@@ -51,6 +50,7 @@ struct EvidenceSource {
             return [EvidenceStore(root: URL(filePath: path))]
         }
         let folder = EvidenceStore.standard(in: project)
+        // If DRILL_EVIDENCE names a folder, only that folder is read.
         let isNamedByEnvironment = folder.root != defaultFolder(in: project).root
         if isNamedByEnvironment { return [folder] }
         if readsOnlyBranch { return [] }
@@ -63,17 +63,15 @@ struct EvidenceSource {
         EvidenceStore.standard(in: worktree, environment: [:])
     }
 
-    /// Copies each signed commit of the branch into a temporary folder, unless all its records are already in a folder.
-    ///
-    /// A commit usually repeats the records of earlier commits. So the commits with the most records come first, and
-    /// most others can then be skipped.
+    /// Copies the branch's signed commits into temporary folders, skipping those without new records.
     private mutating func copyMissingEvidence(from branch: EvidenceBranch, trusting keys: Set<PublicKey>)
         throws
     {
         var knownHashes = Set(folders.flatMap(\.allRecordHashes))
+        // A seal describes one signed commit. The largest commit often contains all the others, so it comes first.
         let largestFirst = branch.seals(by: keys).sorted { $0.entries > $1.entries }
         for seal in largestFirst {
-            // Records are hash-linked. So a folder that has a commit's newest records also has the earlier ones.
+            // The heads are the commit's newest records. Records form a chain, so if the heads are known, all are.
             let hasNewRecords = seal.heads.contains { !knownHashes.contains($0.hash) }
             guard hasNewRecords else { continue }
             let copy = EvidenceStore(root: temporaryFolder.appending(path: seal.tree))

@@ -36,7 +36,7 @@ struct LabRepositories {
 
     var isProjectChanged: Bool { project.repository.path == changed.repository.path }
 
-    /// Finds the repository that contains a folder, and the project that this repository belongs to.
+    /// Finds the repository around a folder, and that repository's project.
     ///
     /// - Parameter revision: The base of the change; nil for the repository's default branch.
     static func find(around folder: String, base revision: String?) throws -> LabRepositories {
@@ -128,10 +128,9 @@ struct LabRepositories {
         }
     }
 
-    /// Opens the repository at a path that is written in a manifest or in `.gate/project.yml`, relative to `folder`.
+    /// Opens a repository at its base; `written` is its path, relative to `folder`.
     ///
-    /// If that is the changed repository or one of its worktrees, the result is `changed`. Any other repository is read at
-    /// its base.
+    /// For the changed repository or one of its worktrees, this returns `changed`.
     private static func member(at written: String, from folder: String, beside changed: Member) throws
         -> Member
     {
@@ -144,15 +143,13 @@ struct LabRepositories {
         return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)
     }
 
-    /// Returns the top folder of the repository at a path that is written relative to `folder`.
-    ///
-    /// If no repository is there, this looks for a folder of the same name beside the changed repository, because CI
-    /// clones repositories side by side.
+    /// Returns the top folder of a repository; `written` is its path, relative to `folder`.
     private static func locateRepository(at written: String, from folder: String, beside changed: Member)
         throws -> String
     {
         let path = SeededClone.repository(written, from: folder)
         let name = URL(filePath: path).lastPathComponent
+        // CI clones repositories side by side, so also look next to the changed repository.
         let sibling = SeededClone.folder("../\(name)", from: changed.repository.path)
         for candidate in [path, sibling] where FileManager.default.fileExists(atPath: "\(candidate)/.git") {
             return candidate

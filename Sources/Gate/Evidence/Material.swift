@@ -27,14 +27,14 @@ enum Material: String, CaseIterable {
     /// The code that runs the drills: drillctl's sources, or in a user's repository the version of drillctl.
     case harness
 
-    /// The group of files from which this material's digest is computed, using their git ids and modes.
+    /// The group of files from which this digest is computed.
     ///
-    /// Only ``modes``, ``image``, ``drill`` and ``harness`` are computed in that way. For the others, this is nil.
+    /// It is nil except for ``modes``, ``image``, ``drill`` and ``harness``.
     var part: ProfileMaterials.Part? { .init(rawValue: rawValue) }
 
-    /// Changes the keys of recorded digests from names, such as `"image"`, to materials, such as ``image``.
+    /// Converts a dictionary's keys from names to materials: `"image"` becomes ``image``.
     ///
-    /// Only the materials that have a ``part`` are kept.
+    /// Materials without a ``part`` are left out.
     static func digests(ofParts partDigests: [String: String]) -> [Material: String] {
         var digests: [Material: String] = [:]
         for material in allCases {
@@ -43,9 +43,9 @@ enum Material: String, CaseIterable {
         return digests
     }
 
-    /// The key under which each verdict's own record stores this material's digest.
+    /// The key of this material's digest in a verdict's record.
     ///
-    /// It is nil for the materials whose digests are stored only once, for the whole run.
+    /// It is nil if the digest is stored once for the whole run, and not in each verdict.
     var subject: Statement.Subject? {
         switch self {
         case .section: .section

@@ -15,7 +15,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var `case`: String
     /// The kind of check that produced the verdict; nil for a drill.
     var kind: Verdict.Kind?
-    /// For `Apply`, the way in which it ran: after a drill (`--after`), as a bad-night variant, both or neither.
+    /// How the change was applied, for example after a drill (`--after`) or as a bad-night variant.
     var changeCase = ChangeCase.plain
     /// For an applied change, the digest of the lab before the change; nil if that is unknown.
     var appliedTo: String?
@@ -30,9 +30,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultKind: String?
     /// Whether the fault was confirmed by a check that is independent of the code that injected it.
     var faultConfirmed = false
-    /// How many of the damaged items were allowed to stay different, such as `1 of 6`; nil if there are none.
-    ///
-    /// The run did not show that these items were restored, but the case's `mayDiffer` list accepts that.
+    /// How many damaged items `mayDiffer` excused from being restored, such as `1 of 6`; nil if it excused none.
     var declared: String?
     /// The effects of an applied change.
     var change: Verdict.ChangeReport?
@@ -51,7 +49,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var materials: [Material: String]?
     /// The git tree id of each other repository (clone) that was copied into the lab, by the clone's name.
     var clones: [String: String] = [:]
-    /// The digest of how the manifest defined the case, the probes and the stores; nil if the run recorded none.
+    /// The digest of the manifest's entries for the case, the probes and the stores; nil if the run recorded none.
     var caseDigest: String?
     /// Whether a trusted key signed the verdict.
     var isTrusted = false

@@ -5,9 +5,9 @@ import Runbooks
 
 /// Computes the digests of a drill's inputs (``Material``) at a commit, to compare them with those in verdicts.
 extension Repository {
-    /// Computes the digests of those inputs of a drill that git's object ids and file modes are enough for.
+    /// Computes the digests `modes`, `image`, `drill` and `harness` from git's list of files, without reading any file.
     ///
-    /// They are `modes`, `image`, `drill` and `harness`. ``subjects(at:profile:)`` covers those that need file contents.
+    /// ``subjects(at:profile:)`` computes the digests that need file contents.
     func materials(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let partDigests = profile(name, at: commit).digests(ofCommit: try files(at: commit))
         return Material.digests(ofParts: partDigests)
@@ -15,8 +15,7 @@ extension Repository {
 
     /// Computes the digests of the playbooks, of `parity.yml` and of the runbook's files, in the same way as a drill does.
     ///
-    /// A user's repository does not contain the sources of drillctl. There, the result also has a digest for
-    /// ``Material/harness``, which stands for the version of this program.
+    /// For a user's repository, it adds the digest of drillctl's version as ``Material/harness``.
     func subjects(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let profile = self.profile(name, at: commit)
         var subjects: [Material: String] = [:]
@@ -52,7 +51,7 @@ extension Repository {
         let digestsByPath = try digests(at: commit) { path in
             path.lies(in: pathsInProject) && !path.contains("/__pycache__/")
         }
-        // For example, `docs/bin/restore` in the project and `bin/restore` in the settings give the folder `docs/`.
+        // The path `docs/bin/restore` without the runbook's entry `bin/restore` leaves the runbook's folder, `docs/`.
         let runbookFolder = pathsInProject[0].dropLast(runbook.files[0].count)
         // A drill computes this digest with paths relative to the runbook's folder, so the gate must do the same.
         let digestsByRelativePath = digestsByPath.map { path, digest in

@@ -1,8 +1,8 @@
 import Runbooks
 
-/// Provides, for the drill in each row of the map, the digests of the drill's inputs (``Material``) at one commit.
+/// The digests of each drill's inputs (``Material``) at one commit, looked up by the drill's row in the map.
 struct RowMaterials: Sendable {
-    /// The digests that are the same for all drills of a profile, such as that of the playbooks, by the profile's name.
+    /// For each profile name, the digests that all its drills share, such as the digest of the playbooks.
     private let profileMaterials: [String: [Material: String]]
     private let map: RecoveryMap?
     private var runbooks: [String: Runbook] = [:]
@@ -28,7 +28,7 @@ struct RowMaterials: Sendable {
     func materials(of row: RecoveryMap.Row) -> [Material: String] {
         var materials = profileMaterials[row.profile] ?? [:]
         materials[.section] = sectionDigest(of: row, in: runbooks)
-        // `row` may come from the base's map, but a verdict must match the row as it is at this commit.
+        // `row` may be from the map before the change. A verdict must match the row at this commit, so look it up again.
         let rowAtCommit = try? map?.row(profile: row.profile, drill: row.drill, section: row.section)
         materials[.mapRow] = rowAtCommit?.sha256
         return materials

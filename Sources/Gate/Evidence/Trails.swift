@@ -17,7 +17,7 @@ struct Trails {
                 cases = trail.cases
                 problems = trail.problems.map(\.description)
             } catch let error as EvidenceError where error.code == .noTrail {
-                // A folder without evidence is normal, unless a saved head shows that there was evidence.
+                // A folder without evidence is normal, unless `head` names a record that must be there.
                 if head != nil { problems = [Trails.noEvidence] }
             } catch {
                 throw GateError("the evidence cannot be read: \(error)")
@@ -51,9 +51,9 @@ struct Trails {
         }
     }
 
-    /// Returns the evidence folder that has a saved record.
+    /// Returns the evidence folder that contains the record `head`.
     ///
-    /// If no folder has it, the result is the first folder, whose verification then reports the missing record.
+    /// If none does, it returns the first folder. Verifying that folder then reports the missing record.
     private static func store(toVerifyAgainst head: ChainHead, among stores: [EvidenceStore])
         -> EvidenceStore?
     {
@@ -76,7 +76,8 @@ struct Trails {
             if trail.problems.isEmpty {
                 chains.append(trail.cases)
             } else if isFromBranch, let newestRun {
-                // A commit on the evidence branch cannot be repaired, so an error would block the gate forever.
+                // The evidence branch cannot be repaired, so an error would block the gate forever.
+                // Instead, ignore all controls up to this run.
                 damageTimes.append(newestRun.started)
             } else {
                 problems += trail.problems.map { source.messagePrefix(for: store) + $0 }
@@ -92,8 +93,7 @@ struct Trails {
 
     /// Picks the controls (cases with an empty section) from the cases of several evidence folders, the oldest first.
     ///
-    /// - Parameter lastDamage: The time up to which controls may have been removed or edited; nil if none were. Only later
-    ///   controls are returned.
+    /// - Parameter lastDamage: If set, controls up to this time are left out, because their records may be damaged.
     private static func controls(in chains: [[TrailCase]], startedAfter lastDamage: Timestamp?) -> [TrailCase]
     {
         let controls = merged(chains).filter { $0.verdict.mutation == Verdict.emptySection }

@@ -26,7 +26,7 @@ struct VerdictReader {
         proven.clones = recorded?.clones ?? [:]
         proven.materials = materials(of: trailCase, readAs: proven)
         if let base = trailCase.verdict.base {
-            // CI may not have the base's commit. Then the digest that the run has recorded is used.
+            // If CI lacks the base's commit, use the digest that the run has recorded.
             proven.appliedTo = labDigest(at: base, of: proven.profile) ?? recorded?.builtFrom
         }
         return proven
@@ -40,7 +40,7 @@ struct VerdictReader {
     {
         let ofRun = trailCase.run?.digests
         let recorded = ofRun?.parts.map(Material.digests(ofParts:))
-        // An old run recorded only its commit, so git must supply these digests.
+        // An old run recorded no digests, so they are computed from its commit.
         guard var materials = recorded ?? materialsInGit(at: proven.commit, of: proven.profile) else {
             return nil
         }
@@ -56,11 +56,11 @@ struct VerdictReader {
             guard let subject = material.subject else { continue }
             materials[material] = trailCase.statement.digest(of: subject)
         }
-        // A section that was checked out with CRLF line endings counts as the section that git stores.
+        // CRLF line endings change a section's digest. Use the digest of the section as git stores it.
         if let section = materials[.section], let digestInGit = sectionDigestsByCRLFDigest[section] {
             materials[.section] = digestInGit
         }
-        // A user's repository does not contain drillctl's sources (`harness`), so the installed program's digest is used.
+        // `harness` is the digest of drillctl's sources. A user's repository lacks them, so use the digest of the program.
         if materials[.harness] == nil { materials[.harness] = trailCase.statement.digest(of: .harness) }
     }
 
@@ -111,7 +111,7 @@ struct VerdictReader {
         proven.faultKind = verdict.fault?.kind
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
         proven.change = verdict.change
-        // The report of a change lists its allowed losses itself.
+        // Only a drill needs `declared`. For a change, `verdict.change` already lists what `mayDiffer` allowed.
         if verdict.change == nil { proven.declared = verdict.survey?.declaredShare }
         proven.finished = verdict.finished?.date
         proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)

@@ -12,26 +12,24 @@ struct AllowedLoss {
     let confirmed: Double
     /// The time at which the section ended.
     let followed: Double
-    /// The time from which writes may be lost; nil if no write from before the fault may be lost.
+    /// The time from which writes may be lost; nil if all writes from before the fault must survive.
     ///
-    /// Usually this is the time at which the backup began. If the store fails over to a replica that may lag behind, it is
-    /// 0, which means the start of the case.
+    /// Usually this is when the backup began. It is 0 if the store fails over to a replica that may lag behind.
     let since: Double?
     /// Whether the writes between the fault and the restore may be lost.
     let discards: Bool
     /// The first write that was sent once the fault was confirmed.
     let firstInFault: WriteHistory.Write?
 
-    /// Returns the end of the period whose writes may be lost; nil if no lost write is early enough to be allowed.
+    /// Returns the time until which writes may be lost; nil if none of the `lost` writes is allowed to be lost.
     ///
-    /// The period is kept as short as possible, because a write in it may be lost only if no newer write in it has
-    /// survived. For example, the fault is at 10 s, the last lost write ends at 12 s, and a write at 15 s survives.
-    /// The period then ends at 12 s. It never ends before the fault.
+    /// For example, the fault is at 10 s, and the last write that may be lost ends at 12 s. The result is then 12 s.
     func end(of lost: [WriteHistory.Write]) -> Double? {
         guard allowsAnyLoss else { return nil }
         let mayLoseWritesSentUntil = discards ? followed : confirmed
         let earlyWrites = lost.filter { $0.sent <= mayLoseWritesSentUntil }
         guard let endOfLastWrite = earlyWrites.map(\.ended).max() else { return nil }
+        // End as early as possible: a write that survives before this time forbids the loss of all older writes.
         return max(endOfLastWrite, injected)
     }
 
@@ -84,11 +82,11 @@ struct AllowedLoss {
             return "acknowledged, and the case has no `allowedLoss: [\(store)]`"
         }
         if write.ended < allowedFrom { return "older than the backup" }
-        // The write is in the allowed period. But there, a write may be lost only if all newer writes are lost too.
+        // The write is in the allowed period, so the only reason left is that a newer write has survived.
         return "older than a write that is still there"
     }
 
-    /// Returns the time from which writes may be lost; nil if the case has no setting that could cover this write.
+    /// Returns the time from which writes may be lost; nil if neither ``since`` nor ``discards`` applies to this write.
     private func startOfAllowedLoss(for write: WriteHistory.Write) -> Double? {
         if let since { return since }
         // The setting `discards` covers only the writes that ended after the fault was injected.

@@ -3,7 +3,7 @@ import Evidence
 import Questions
 import Surveys
 
-/// Checks that requests that worked before the change or the fault still work, and that refused ones are still refused.
+/// Checks the answers of the services: working requests must still work, and refused requests must still be refused.
 struct AnswersCheck: Check {
     /// The largest number of answers that the reason of a failure lists.
     ///
@@ -30,10 +30,7 @@ struct AnswersCheck: Check {
             isEnforced: judged.isEnforced && hasSchema4)
     }
 
-    /// The answers that differ from the earlier answers in any round of requests, without duplicates.
-    ///
-    /// If an earlier check has already failed, missing answers are no surprise, and are left out. The list then has only the
-    /// requests that used to be refused and now succeed.
+    /// The answers that have changed, collected from all rounds of requests without duplicates.
     private var differences: [AnswerDifference] {
         var collected: [AnswerDifference] = []
         for comparison in comparisons {
@@ -44,15 +41,14 @@ struct AnswersCheck: Check {
             }
         }
         collected.removeAll { $0.answer.kind == .error && !isPersistent($0.answer) }
+        // If an earlier check has failed, missing answers are no surprise. Then report only newly opened access.
         return collected.filter { judged.record.holds || $0.weight == .opened }
     }
 
     /// Whether an error appears in a service's log in every round of requests, so that it is probably not chance.
-    ///
-    /// If the same log had errors even before the change or the fault, one round is not enough. The error may then be a
-    /// usual one, which the short earlier log happened to miss.
     private func isPersistent(_ error: Answer) -> Bool {
         let hadErrorsBefore = asked.base.hasErrors(in: error.label)
+        // If the log already had errors, this one may be routine. One round is too few to tell.
         if hadErrorsBefore, asked.rounds.count < 2 { return false }
         return asked.rounds.allSatisfy { $0.answers.has(error) }
     }
@@ -68,7 +64,7 @@ struct AnswersCheck: Check {
             ? "the base has nothing that could be asked" : "asked before and after: \(summary)"
     }
 
-    /// The objection to the answers that are worse than in the base, and that `mayDiffer` does not allow.
+    /// The objection that some answers have become worse; nil if none has, or if `mayDiffer` allows them all.
     private var failure: Objection? {
         let failures = differences.filter { $0.isFailure && !isDeclared($0) }
         guard let first = failures.first else { return nil }
@@ -76,7 +72,7 @@ struct AnswersCheck: Check {
         let unlistedCount = failures.count - Self.listLimit
         if unlistedCount > 0 { facts.append("\(unlistedCount) more answers differ") }
         let failedRounds = rounds(failing: first.answer)
-        // The last round follows the reboot, so an answer that is right in that round was repaired by the reboot.
+        // The last round runs after the reboot. If the answer no longer fails there, the reboot has repaired it.
         if failedRounds.last != comparisons.indices.last {
             facts.append("a reboot puts that right, so the change may lack a restart")
         }
@@ -105,10 +101,9 @@ struct AnswersCheck: Check {
         return .unproven(.answers, "what the base has answered could not be asked again: \(unasked.inWords)")
     }
 
-    /// Returns the entry of `mayDiffer` that would allow a failed answer.
+    /// Returns the `mayDiffer` entry to suggest for a failed answer.
     ///
-    /// This is usually the label of the answer. But if a request has stopped working, and many requests fail on its port,
-    /// one entry for the whole port is returned.
+    /// This is usually the answer's label. If many requests have stopped working on one port, it is the port's label.
     private func entry(allowing failure: AnswerDifference, among failures: [AnswerDifference]) -> String {
         let hasStoppedWorking = failure.weight == .lost
         guard hasStoppedWorking, let port = failure.answer.portLabel else { return failure.answer.label }

@@ -17,7 +17,7 @@ extension BackupCheck {
         }
     }
 
-    /// One problem for each backup job whose schedule has changed, if the old or the new schedule could not be read.
+    /// One problem for each backup job with a changed schedule that could not be read, either before or now.
     var unreadSchedules: [Gap] {
         before.jobs.filter(isBackup).compactMap { old in
             guard let new = successor(of: old), new.unreadSchedule != old.unreadSchedule,
@@ -60,21 +60,21 @@ extension BackupCheck {
         }
     }
 
-    /// Returns the longest time between two backups, before and now, for each database or folder that a job saves.
+    /// Returns the pauses between backups by which a job's schedule is judged.
     ///
-    /// If none of these times is known, the result is the time between two runs of the job. The result is empty if the
-    /// job runs at least as often as before.
+    /// A job that runs at least as often as before has none to judge.
     private func pauses(of job: SavedData.Job) -> [Pause] {
         guard let pauseOfJob = ownPause(of: job) else { return pausesOfData(savedBy: job) }
         let runsLessOften = pauseOfJob.now > pauseOfJob.was
         guard runsLessOften else { return [] }
         let pauses = pausesOfData(savedBy: job)
+        // If the pauses of the job's data are unknown, use the pause between the job's own runs.
         return pauses.isEmpty ? [pauseOfJob] : pauses
     }
 
-    /// Returns the longest time between two backups by any jobs, for each database or folder that this job saves.
+    /// Returns the longest pause between backups for each database or folder that this job saves.
     ///
-    /// Several jobs may take turns to save the same data, as a weekly full backup and a daily incremental backup do.
+    /// The backups of other jobs count too. For example, a daily job shortens the pause of a weekly job's data to one day.
     private func pausesOfData(savedBy job: SavedData.Job) -> [Pause] {
         let savedParts = before.parts.filter { $0.savers?.contains(job.id) == true }
         return savedParts.compactMap { old in
@@ -90,7 +90,7 @@ extension BackupCheck {
     }
 }
 
-/// The longest time between two runs of a job or two backups of some data, in seconds, as it was and as it is now.
+/// The longest time between two runs or backups, in seconds, before and now.
 private struct Pause {
     let was: Double
     let now: Double

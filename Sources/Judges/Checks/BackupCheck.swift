@@ -119,8 +119,8 @@ struct BackupCheck {
 
     /// Warnings about new or edited jobs that may delete old files in production.
     ///
-    /// All files in a lab are new, so a job such as `find -mtime +30 -delete` deletes nothing there. The only sign of
-    /// such a job is that it searches a folder with data, and saves nothing from it.
+    /// A job such as `find -mtime +30 -delete` deletes nothing in a lab, where all files are new. So a job is suspect if it
+    /// searches a data folder and saves nothing from it.
     var warningsOnCleanUpJobs: [String] {
         let newOrEditedJobs = after.jobs.filter { isNew($0) || $0.readsChangedFile }
         let dataLabels = kept.data.parts.map(\.label)
@@ -139,7 +139,7 @@ struct BackupCheck {
     /// Whether the job is new, which means that no earlier job had the same name and the same command.
     func isNew(_ job: SavedData.Job) -> Bool { !before.jobs.contains { $0.id == job.id } }
 
-    /// The labels of the data that no job was seen to save, neither before the change nor after it.
+    /// The labels of the data that had no known backup before the change, and still has none.
     var neverSaved: [String] {
         let unsavedNow = after.parts.filter(\.saved.isEmpty).map(\.label)
         let unsavedBefore = before.parts.filter { part in
@@ -165,13 +165,13 @@ struct BackupCheck {
         return Set((partsOfChangedJobs + partsPerhapsSaved(by: changedJobIDs)).map(\.label))
     }
 
-    /// Returns the data that one of these jobs may save without the lab seeing it.
+    /// Returns the data that these jobs may be saving unnoticed.
     ///
-    /// The lab cannot watch some data, for example data that a server sends from memory. A job that was not seen to save
-    /// anything may be the backup of any such data.
+    /// The lab sees only file reads, so it misses data that a server sends from memory.
     private func partsPerhapsSaved(by jobIDs: Set<String>) -> [SavedData.Part] {
         let jobsSeenToSaveData = before.parts.flatMap(\.jobs)
         if jobIDs.isSubset(of: jobsSeenToSaveData) { return [] }
+        // One of the jobs saved nothing visible, so it may be the backup of any unwatched data.
         return before.parts.filter { !$0.isWatched }
     }
 
@@ -210,10 +210,9 @@ struct BackupCheck {
         new.failure != nil || new.leavesCopy == old.leavesCopy
     }
 
-    /// Returns a problem if the job that probably saved this data is gone, and no new job has taken its place.
+    /// Returns a problem if this data has lost its incremental backup job, and no new job replaces it.
     ///
-    /// An incremental backup reads only some of the files, so the lab cannot be sure that it saves the data. Such a job
-    /// is recorded only as the data's `likelyJob`.
+    /// Such a job reads only some files. So the lab can only guess that it is the backup, and records it as `likelyJob`.
     private func gapOfIncrementalJob(in part: SavedData.Part) -> Gap? {
         guard let oldJob = before.jobs.first(where: { $0.id == part.likelyJob }),
             let partNow = after.parts.first(where: { $0.label == part.label })
@@ -242,10 +241,10 @@ struct BackupCheck {
         return Gap(what: part.label, words: "\(share) are \(words)")
     }
 
-    /// Whether the earlier backup of this data may have been only a mistake of the measurement.
+    /// Whether this data may only have looked saved before, without having a backup.
     ///
-    /// A file counts as saved if it was read while a job ran. But the file's own service may have read it at that time.
-    /// This is assumed if at most half of the files counted as saved, and none of their jobs has changed.
+    /// A file counts as saved if anything read it while a job ran, even its own service.
+    /// Chance is assumed if at most half of the files looked saved, and none of their jobs has changed.
     private func mayHaveLookedSavedByChance(_ part: SavedData.Part) -> Bool {
         let savedCount = part.saved.intersection(kept.data.ids).count
         let unsavedCount = part.unsaved.intersection(kept.data.ids).count
@@ -264,7 +263,7 @@ struct BackupCheck {
         }
     }
 
-    /// Returns the ids under which a job may now save an item: those of its replicas, of its new location, or its own.
+    /// Returns the ids that an item has now: several if it is replicated, or a new one if it has moved.
     private func currentIDs(ofItem id: String) -> Set<String> {
         if let replicas = copies[id] { return replicas }
         if let moved = kept.moves[id] { return [moved.id] }

@@ -19,7 +19,7 @@ enum BootCheck: Check {
         return result
     }
 
-    /// Returns the objections to the reboot itself, and to the data and the writes that the reboot has damaged.
+    /// Returns the objections about the reboot: it has failed, has damaged data, or has lost writes.
     private static func objections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection] {
         let record = judged.record
         let toReboot = [failedBoot(in: record, filling: &verdict)].compactMap(\.self)
@@ -48,9 +48,9 @@ enum BootCheck: Check {
         return nil
     }
 
-    /// Returns the quiet run that shows that a reboot fails even without the change; nil if there is none.
+    /// Returns a quiet run whose reboot has failed; nil if there is none.
     ///
-    /// A run does not count if some of its services had not started yet, because they may only have been slow.
+    /// A run with services that were still starting does not count, because they may only have been slow.
     private static func quietRunWithFailedBoot(in record: CaseRecord) -> QuietRun? {
         let failedRun = record.survey?.plainRuns.first { $0.plan.restarts && $0.doubt != nil }
         guard let failedRun, failedRun.churn.boot.late.isEmpty else { return nil }

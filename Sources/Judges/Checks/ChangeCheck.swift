@@ -35,7 +35,7 @@ struct ChangeCheck {
         }
     }
 
-    /// Advice that names the runbook sections which restore the data that the change has touched.
+    /// Advice on how to undo the change: which runbook sections restore the changed data.
     private var adviceOnWayBack: String {
         let drills = summary?.restoringDrills(among: change.drills) ?? [:]
         let sectionTitles = drills.keys.sorted().compactMap { change.sections?[$0] }
@@ -80,7 +80,7 @@ struct ChangeCheck {
         }
     }
 
-    /// Whether a file is the lab's manifest, and was left out only because production does not read it.
+    /// Whether an unapplied file is the lab's `profile.yml`, and production does not read it.
     private static func isUndeployedManifest(_ file: Verdict.ChangeReport.UnappliedFile) -> Bool {
         let isReadByProduction = file.reason != nil
         return !isReadByProduction && file.path.fileName == "profile.yml"

@@ -8,7 +8,7 @@ extension ChangeSummary {
         else { return nil }
         var names: [String] = []
         for (name, targets) in drills {
-            // A fault that is a command, such as `dropdb shop`, names no data. Its drill is assumed to restore all data.
+            // The data that a fault like `dropdb shop` damages is unknown. So its drill counts as restoring all data.
             let namesItsData = allData.contains(where: targets.touches)
             let restoredData = namesItsData ? targets : Targets(allOf: allData)
             let restoresChangedData = !restoringDrills(among: [name: restoredData]).isEmpty

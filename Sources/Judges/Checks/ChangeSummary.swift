@@ -9,7 +9,7 @@ struct ChangeSummary {
     private let comparisons: [SurveyComparison]
     private let harmless: HarmlessEffects
     private let groups: EffectGroups
-    /// One effect for each item that is lost, that could not be checked, or whose loss `--may-differ` allows.
+    /// The effects that matter for the data: losses, unchecked items, and differences allowed by `--may-differ`.
     private let findings: [Effect]
     /// One effect for each item that has changed without a loss of data.
     private let others: [Effect]
@@ -37,7 +37,7 @@ struct ChangeSummary {
         backups = Self.compareJobs(of: record, survey: survey, kept: harmless.kept)
     }
 
-    /// Returns one effect for each item that is lost, that could not be checked, or that the user has allowed to differ.
+    /// Lists the lost items, the unchecked items and the items allowed to differ, each as one effect.
     private static func findings(in comparisons: [SurveyComparison]) -> [Effect] {
         let lost = Effect.all(.lost, of: comparisons.last?.differences ?? [])
         let unchecked = Effect.all(.notSeen, of: merged(\.unseen, of: comparisons))
@@ -62,9 +62,9 @@ struct ChangeSummary {
             copies: survey.before.copies)
     }
 
-    /// Collects one kind of findings from all comparisons, and prefers the last comparison's findings for each item.
+    /// Merges one list of findings, such as `\.unseen`, from all comparisons.
     ///
-    /// - Parameter list: Picks that kind of findings from a comparison, such as `\.unseen`.
+    /// If the last comparison lists an item, the earlier findings for that item are dropped.
     private static func merged(
         _ list: (SurveyComparison) -> [SurveyComparison.ItemFinding], of comparisons: [SurveyComparison]
     ) -> [SurveyComparison.ItemFinding] {
@@ -134,11 +134,9 @@ struct ChangeSummary {
         return toleratedLosses + requiredColumns + migratedEmptyTables + backupWarnings + forgottenFolders
     }
 
-    /// The tables that are empty in the lab, so that no loss in them can be seen.
-    ///
-    /// Only the main case of a change lists them. A variant, such as `applied twice`, would repeat the same list. A case
-    /// on a restored real backup needs no list, because its empty tables are empty in production too.
+    /// The lab's empty tables, in which a loss of data would go unnoticed.
     private var emptyTables: [EmptyTables] {
+        // A variant such as `applied twice` would repeat the list. With a real backup, prod has the same empty tables.
         guard record.draft.case == Verdict.applyCase else { return [] }
         return EmptyTables.all(in: harmless.kept.data, after: findings + others, churn: harmless.churn)
     }
@@ -168,11 +166,11 @@ struct ChangeSummary {
         return notes + ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
     }
 
-    /// Returns advice that lists the `--may-differ` options which would allow the lost data and the broken backups.
+    /// Returns advice on how to allow lost data or a broken backup with `--may-differ`.
     ///
-    /// Returns nil if there is nothing to allow, or if the change does not pass for another reason.
+    /// Returns nil if there is nothing to allow, or if `cause` is another kind of problem.
     ///
-    /// - Parameter cause: The cause of the objection that decides the result; nil if there is no objection.
+    /// - Parameter cause: Why the change does not pass; nil if it passes.
     func advice(on cause: Verdict.Cause?) -> String? {
         let notYetAllowed = findings.filter { $0.kind != .declared }
         let entries = (notYetAllowed.entries + gaps.map(\.entry)).distinct
@@ -186,10 +184,10 @@ struct ChangeSummary {
         }
     }
 
-    /// Finds the drills that restore data which the change has touched.
+    /// Finds the drills that restore the data touched by the change.
     ///
-    /// - Parameter drills: For the name of each drill, the things that its faults damage.
-    /// - Returns: For the name of each drill that was found, the labels of the touched data that the drill restores.
+    /// - Parameter drills: What each drill damages, by drill name.
+    /// - Returns: The labels of the touched data, grouped by drill name.
     func restoringDrills(among drills: [String: Targets]) -> [String: [String]] {
         let touchedLabels = labelsOfTouchedData
         var labelsByDrill: [String: [String]] = [:]
@@ -201,7 +199,9 @@ struct ChangeSummary {
         return labelsByDrill
     }
 
-    /// The labels of the data that the change has altered, whose backup it has altered, or whose empty tables it migrated.
+    /// The labels of the databases, volumes and folders that the change has touched.
+    ///
+    /// A changed backup counts too, and so does the migration of an empty table.
     private var labelsOfTouchedData: Set<String> {
         let altered = harmless.kept.data.parts(touchedBy: findings + others, in: before).map(\.label)
         let withAlteredBackup = backups?.labelsOfDataWithChangedBackup(given: others) ?? []

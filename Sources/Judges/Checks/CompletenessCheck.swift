@@ -10,7 +10,7 @@ enum CompletenessCheck: Check {
         return CheckResult(objections: objections, isEnforced: judged.isEnforced)
     }
 
-    /// Returns the reason why the case stopped early; empty if it did not stop, or if another check reports the reason.
+    /// Returns the reason why the case stopped early, unless HealthCheck or BootCheck reports it.
     private static func unreportedEnding(of record: CaseRecord) -> [Objection] {
         guard let ending = record.ending else { return [] }
         let isReportedByHealthCheck = !ending.isOfLaterPhase

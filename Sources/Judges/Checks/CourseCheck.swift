@@ -76,12 +76,12 @@ enum CourseCheck {
         return lacksSurvey ? "a second survey" : nil
     }
 
-    /// Returns an objection if no step of the section succeeded, because the lab must then have recovered by itself.
+    /// Makes the case unproven if no step of the section succeeded.
     ///
-    /// No step has to succeed if a person recovers the lab, if the lab is known to recover by itself, or if the section
-    /// was altered on purpose, for example emptied, to test the drill.
+    /// The lab has then recovered without the runbook's help.
     private static func objectionToIdleSection(in record: CaseRecord) -> Objection? {
         let section = record.section
+        // A control may alter the section on purpose, for example by emptying it.
         let isAlteredOnPurpose = record.draft.mutation != nil
         let needsNoStep = section.isByHand || section.healsItself || isAlteredOnPurpose
         if section.hasSucceededStep || needsNoStep { return nil }

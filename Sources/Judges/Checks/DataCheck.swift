@@ -22,7 +22,7 @@ enum DataCheck: Check {
             usedDeclarations: judged.surveys.flatMap(\.all.usedDeclarations), isEnforced: judged.isEnforced)
     }
 
-    /// Adds the report on the last survey to the verdict, and for a recovery also the notes and warnings of the surveys.
+    /// Writes the results of the surveys into the verdict.
     private static func addSurveys(of judged: JudgedCase, to verdict: inout Verdict) {
         if judged.isChange {
             // ChangeCheck adds the notes and warnings of a change.
@@ -34,9 +34,9 @@ enum DataCheck: Check {
         }
     }
 
-    /// Returns the objections from the survey after the scheduled jobs, except those for which the reboot is blamed.
+    /// Returns the objections from the survey after the scheduled jobs.
     ///
-    /// The reason of each failure then names the jobs, as in `after the job cleanup, …`.
+    /// Each failure names the jobs, as in `after the job cleanup, …`. Damage from the reboot is left out.
     private static func objectionsAfterJobs(in judged: JudgedCase) -> [Objection] {
         let jobs = judged.destructiveJobs
         let noun = jobs.count == 1 ? "job" : "jobs"

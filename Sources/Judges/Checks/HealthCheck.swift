@@ -21,8 +21,8 @@ enum HealthCheck: Check {
 }
 
 extension CaseRecord {
-    /// The reason why the case stopped in one of its phases up to the ledger check; nil if it did not.
+    /// The reason why the case stopped during or before the ledger check.
     ///
-    /// If the case stopped in a later phase, such as the survey or the reboot, another check reports that.
+    /// It is nil if the case never stopped, or stopped later, for example in the reboot.
     var earlyEnding: Objection? { ending?.isOfLaterPhase == true ? nil : ending }
 }

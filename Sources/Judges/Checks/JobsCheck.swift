@@ -86,12 +86,12 @@ enum JobsCheck: Check {
         return objections
     }
 
-    /// Returns the losses that the scheduled jobs have caused in these items; empty if a survey reports them already.
+    /// Returns the data that the scheduled jobs have destroyed in the items with these ids.
     ///
-    /// A change normally gets a second survey after its jobs and its reboot, and that survey reports the losses. It is
-    /// missing if the reboot has failed.
+    /// The list is empty if a change was surveyed again after its jobs. That survey already reports the losses.
     private static func unreportedLosses(in judged: JudgedCase, ofItems ids: Set<String>) -> [JobDamage] {
         guard let survey = judged.record.survey else { return [] }
+        // A change lacks this second survey if its reboot has failed.
         let hasSurveyAfterJobs = judged.isChange && survey.readings.count >= 2
         guard !hasSurveyAfterJobs else { return [] }
         return (survey.jobDamage ?? []).filter { $0.isLoss && ids.contains($0.item) }
@@ -113,7 +113,7 @@ enum JobsCheck: Check {
             copies: survey.before.copies)
     }
 
-    /// Marks the files that the jobs wrote in either of their two runs as backups, so that they are not taken for data.
+    /// Labels every file written by the jobs as a backup, so that the comparison does not treat it as data.
     private static func originsOfBackupFiles(writtenIn first: SavedData, and second: SavedData) -> Origins {
         var origins = Origins()
         origins.backups = first.copies.merging(second.copies) { old, new in old.union(new) }
@@ -129,8 +129,8 @@ extension JudgedCase {
         let differences = surveys.dropFirst().flatMap(\.counted.differences)
         let itemIDs = Set(differences.map(\.item.id))
         let descriptions = Set(differences.map(\.words))
-        // A job is blamed only if the item differed in the same way right after the job, or lost data during the job.
-        // Otherwise a row that changed by itself during the job would put the blame for the reboot's losses on the job.
+        // Keep the damage that is still there, and any loss in an item that still differs.
+        // Matching by item alone would blame a job for a row that changed by itself while the job ran.
         let lastingDamage = (record.survey?.jobDamage ?? []).filter { damage in
             descriptions.contains(damage.words) || (damage.isLoss && itemIDs.contains(damage.item))
         }

@@ -9,7 +9,7 @@ import Runbooks
 package struct LedgerCheck {
     private let record: CaseRecord
     let reading: LedgerRecord.Reading
-    /// The counts of writes that the verdict reports, as this reading of the stores shows them.
+    /// The counts of writes in this reading, for the verdict.
     private var ledger: Verdict.Ledger
     /// The outcome of the writes to each store.
     package private(set) var accounts: [LedgerAccount] = []
@@ -40,7 +40,7 @@ package struct LedgerCheck {
         self.reading = reading
         self.record = record
         if let earlier {
-            // The allowed loss stays as the first reading has set it, because a later restart may lose nothing.
+            // Keep the allowed loss of the first reading. A later reboot must not lose any more writes.
             ledger = earlier.ledger
         } else {
             ledger = record.draft.ledger
@@ -51,9 +51,7 @@ package struct LedgerCheck {
         ledger = ledger.counting(accounts)
     }
 
-    /// For each store that has lost writes which it was allowed to lose, the time at which that allowed loss ends.
-    ///
-    /// It is nil if there is no such store.
+    /// The time at which each store's allowed loss of writes ends; nil if no store had such a loss.
     private var endsOfAllowedLoss: [String: Double]? {
         var ends: [String: Double] = [:]
         for account in reading.journal.accounts() {
@@ -91,11 +89,11 @@ package struct LedgerCheck {
         return gaps.isEmpty ? nil : gaps
     }
 
-    /// Whether writes are lost or damaged, and no remaining step of the section could have restored them.
+    /// Whether writes are lost or damaged for good, and are not just waiting for a restore.
     package var showsLoss: Bool {
         if record.section.isFollowed { return accounts.hasDamagedWrites }
         guard record.ending?.result == .failed else { return false }
-        // The section stopped early, perhaps before its restore. So only the stores that need no restore are judged.
+        // The section failed midway, perhaps before it restored a backup. So skip the stores that need a backup.
         let storesWithoutRestore = accounts.filter { ledger.concededSeconds[$0.store] == nil }
         return storesWithoutRestore.hasDamagedWrites
     }
@@ -108,7 +106,7 @@ package struct LedgerCheck {
         }
     }
 
-    /// The objection to lost or damaged writes, to a store that could not be read, or to a store that stopped again.
+    /// Objects if writes are lost or damaged, if a store is unreadable, or if a store has stopped again.
     private var objectionToWrites: Objection? {
         let complaints = self.complaints
         if accounts.hasDamagedWrites {
@@ -178,9 +176,9 @@ package struct LedgerCheck {
         return .failed(.ledger, Explanation([excess]), withoutOutput: Explanation([excess]))
     }
 
-    /// For each store, how many seconds of writes from after the fault the restore has undone.
+    /// For each store in `discards`, the seconds of writes that were lost after the fault.
     ///
-    /// Only the stores that the case allows to lose such writes, with its setting `discards`, are listed.
+    /// Restoring a backup undoes those writes.
     private var discardedSeconds: [String: Double] {
         var seconds: [String: Double] = [:]
         for (store, end) in ledger.concededUntil ?? [:] where record.rules?.discards.contains(store) == true {
@@ -189,7 +187,7 @@ package struct LedgerCheck {
         return seconds
     }
 
-    /// Returns the rules for the writes that a store may lose; nil if the case has no `rules` or no confirmed fault.
+    /// Returns which writes a store may lose; nil if the case has no `rules` or no confirmed fault.
     private func allowedLoss(of store: String) -> AllowedLoss? {
         guard let rules = record.rules, let injected = record.injected, let confirmed = record.confirmed
         else {

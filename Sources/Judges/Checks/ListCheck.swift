@@ -36,7 +36,7 @@ enum ListCheck {
         -> [Objection]
     {
         let problems = checks.filter { !$0.holds }.map(describeInOneLine)
-        // The verdict shows only one objection. So the first two share a reason, which names the stop and the checks.
+        // The verdict shows only one objection, so `reason` names both the early stop and the failed checks.
         let reasonForStop = record.earlyEnding?.explanation ?? Explanation([])
         let reason = reasonForStop + Explanation(problems)
         var objections: [Objection] = []
@@ -79,7 +79,7 @@ enum ListCheck {
         return record.host.isEmulating ? doubtAboutEmulatedOutage(outage, accounts: accounts) : nil
     }
 
-    /// Returns an objection if it is unknown whether writes were lost; nil if all are there, or if some are surely damaged.
+    /// Makes the case unproven if it is unknown whether writes were lost.
     private static func doubtAboutWrites(in accounts: [LedgerAccount], of record: CaseRecord) -> Objection? {
         let complaints = complaints(about: accounts)
         let areAllWritesFound = accounts.count == record.ledger.stores.count && complaints.isEmpty
@@ -112,7 +112,7 @@ enum ListCheck {
         accounts.compactMap(\.complaint).joined(separator: "; ")
     }
 
-    /// Records the outage of each store that was interrupted, or that acknowledged no write for longer than allowed.
+    /// Records the gap of each store in the verdict, if the store was interrupted or the gap is too long.
     ///
     /// Nothing is recorded if any store no longer accepts writes.
     private static func recordOutages(_ gaps: [Gap], allowed: Double, in verdict: inout Verdict) {

@@ -5,11 +5,9 @@ import Runbooks
 extension LossBudget {
     /// Describes the lost writes that exceed this budget; nil if the loss is within the budget.
     ///
-    /// The budget comes from RECOVERY_MAP.md, and is either a number of writes or a number of seconds. The age of the
-    /// backups is a separate limit, which is not checked here (see ``Lab/concessions(losing:)``).
+    /// The age of the backups is a separate limit (see ``Lab/concessions(losing:)``).
     ///
-    /// - Parameter discarded: For each store, how many seconds of writes after the fault a restore has undone. They are
-    ///   added to the seconds of writes that the store has lost from before the fault.
+    /// - Parameter discarded: For each store, the seconds of writes lost after the fault. They count against the budget too.
     func excess(of ledger: Verdict.Ledger, discarded: [String: Double] = [:]) -> String? {
         switch measure {
         case .writes(let most):

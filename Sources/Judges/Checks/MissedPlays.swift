@@ -1,10 +1,9 @@
 import Basics
 package import Evidence
 
-/// The reasons why the lab may have skipped Ansible plays that production will run.
+/// The reasons why the lab may skip an Ansible play that production will run.
 ///
-/// A changed file that was not applied for such a reason makes the change unproven, even if the other files
-/// were applied.
+/// One file skipped for such a reason is enough to make the whole change unproven.
 package enum MissedPlays: String, CaseIterable {
     case noInventory = "it is gone, but `production.inventory` still names it"
     case noHost = "its play matches no host"

@@ -87,9 +87,9 @@ package struct DeclaredOutage {
         seconds = number * secondsPerUnit
     }
 
-    /// Returns advice for an outage of this length.
+    /// Returns advice on how to allow an outage of this length with `--may-differ`.
     ///
-    /// The advice suggests an entry of `--may-differ` that is at least a quarter longer, so that a slower run passes too.
+    /// The suggested limit is at least 25% longer, so that a slower run passes too.
     static func advice(after seconds: Double) -> String {
         let minutes = Int((seconds * 1.25 / 60).rounded(.up))
         return "Make the change faster. Only if production can be down for so long, add "

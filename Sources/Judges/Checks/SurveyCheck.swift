@@ -10,7 +10,7 @@ struct SurveyCheck {
     private let rules: RecoveryRules
     private let reading: SurveyRecord.Reading
     private let quietRuns: [QuietRun]
-    /// The comparison with all findings, including those that only a manifest with `schema: 4` is judged by.
+    /// The findings under the strictest rules, those of `schema: 4` in the manifest.
     let all: SurveyComparison
     /// The findings by which this case is judged.
     ///
@@ -35,8 +35,8 @@ struct SurveyCheck {
 
     var objections: [Objection] {
         guard !counted.differences.isEmpty else { return doubts }
-        // The surveys during the case show which differences the backup or the fault has made. If one of them timed
-        // out, the cause of a difference is unknown, so the section must not be blamed.
+        // If a survey during the case timed out, we cannot tell what caused the differences.
+        // The case is then unproven, instead of failed.
         let differences: Explanation = "these differ: \(Explanation(counted.differences.facts))"
         return [timeout(in: surveysDuringTheCase, besides: differences) ?? objectionToDifferences]
     }
@@ -60,7 +60,7 @@ struct SurveyCheck {
         return doubts
     }
 
-    /// The objection that some items which the case has damaged could not be compared, and so may not be restored.
+    /// Makes the case unproven because some damaged items could not be compared.
     private var objectionToUnseenItems: Objection {
         var objection = Objection.unproven(.notSeen, Explanation(counted.unseen.facts))
         objection.listedFacts = objection.explanation.facts.count
@@ -88,11 +88,11 @@ struct SurveyCheck {
         return objection
     }
 
-    /// The error of the last quiet run that was added to explain the differences; nil if there is no error that matters.
+    /// The error of this survey's last quiet run; nil if there is none, or if it is ignored.
     private var errorOfQuietRun: String? {
         guard let lastRun = reading.quietRuns.last else { return nil }
-        // The setting `skipRestart` may mean that the lab cannot survive a reboot. Then every quiet run with a reboot
-        // has an error. If that error counted, the case would always be unproven, and could never fail.
+        // A lab with `skipRestart` may not survive a reboot, so a quiet run with a reboot may always fail.
+        // Ignore that error, or it would turn every failed case into an unproven one.
         if rules.skipRestart != nil, lastRun.plan.restarts { return nil }
         return lastRun.doubt
     }
@@ -105,8 +105,7 @@ struct SurveyCheck {
         }
         var unrepeatedRequests = survey.otherRequests
         if quietRuns.contains(where: \.lacksRequest) { unrepeatedRequests += survey.plainRequests }
-        // No quiet run has repeated these requests, so their effect is unknown. They are named as the likely cause only
-        // if values have changed and nothing is gone.
+        // An unrepeated request may explain a changed value, such as a counter. It is not blamed for missing data.
         guard counted.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
         return ["\(words) \(request), which a quiet run cannot repeat"]
     }
@@ -193,7 +192,9 @@ struct SurveyCheck {
         return report
     }
 
-    /// The data that the fault has destroyed; nil if data is not compared, or if it is unknown what the faults damage.
+    /// The data that the fault has destroyed.
+    ///
+    /// It is nil if data is not compared, or if the faults' targets are unknown.
     private var destruction: Destruction? {
         guard rules.areEnforced, record.surveysData else { return nil }
         guard let ownTargets = rules.targets, let otherTargets = rules.targetsOfOthers else { return nil }

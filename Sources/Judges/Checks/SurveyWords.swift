@@ -5,15 +5,15 @@ import Surveys
 struct SurveyWords {
     let caseName: String
     let rules: RecoveryRules
-    /// The comparison with all findings, including those that only a manifest with `schema: 4` is judged by.
+    /// The findings under the strictest rules, those of `schema: 4` in the manifest.
     let all: SurveyComparison
     /// The findings by which this case is judged.
     ///
     /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
     let counted: SurveyComparison
-    /// For each service, the parts of its data that no drill destroys, so that their restore is never tested.
+    /// For each service, the data that no drill destroys.
     ///
-    /// A service is listed only if this case has destroyed another part of its data.
+    /// A service is listed only if this case has destroyed some of its other data.
     var neverDestroyed: [String: [String]] = [:]
 
     /// Returns notes about the items that were not compared in full.
@@ -35,7 +35,7 @@ struct SurveyWords {
         return notes + notesOnAcceptedRows
     }
 
-    /// Warnings about what does not fail the case, such as lost logs, or differences that need a higher `schema` to fail.
+    /// Warnings about problems that do not fail the case, such as lost logs.
     var warnings: [String] {
         guard rules.areEnforced else {
             return counted.differences.isEmpty ? [] : [warning(of: counted, underSchema: 3)]
@@ -46,7 +46,7 @@ struct SurveyWords {
 
     /// Warnings about entries of `mayDiffer` that are no longer needed.
     ///
-    /// Such an entry allows the files of a database server to differ, although the survey can now read that server's data.
+    /// Such an entry excuses a database server's files. The survey can now read the data in that server.
     private var warningsOnOutdatedEntries: [String] {
         all.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
             "In case `\(caseName)`, remove `\(entries.joined(separator: "` and `"))` from `mayDiffer`. "

@@ -2,10 +2,10 @@ import Basics
 import Evidence
 import Surveys
 
-/// Removes production's data from the verdict on a change that was applied to a restored real backup.
+/// Keeps production's data out of the verdict when a change is tried on a real backup.
 ///
-/// Only the names of tables and columns, and counts, may be shown. The notes and warnings are reset to those from before
-/// the checks ran. So a message that someone later adds to a check cannot leak data.
+/// Only table names, column names and counts may be shown. All notes and warnings from the checks are dropped,
+/// so that a newly written message cannot leak data.
 struct WithheldChange {
     let record: CaseRecord
     let effects: [Effect]
@@ -39,8 +39,7 @@ struct WithheldChange {
 
     /// Hides a check's text, because it could quote a real backup.
     ///
-    /// The text stays if it is known to be safe. That is so for the check `outage`, which names only a store and times, and
-    /// for the checks that the phases of the case recorded before the judging began.
+    /// The checks already in `record.draft` are safe to show. So is `outage`, which names only a store and times.
     private func withheld(check: Verdict.Check) -> Verdict.Check {
         let isSafe = record.draft.checks?.contains(check) == true || check.name == "outage"
         return isSafe ? check : Verdict.Check(name: check.name, holds: check.holds, seen: CaseRecord.withheld)

@@ -22,11 +22,11 @@ package struct CaseRecord: Codable, Sendable {
         package var hasSucceededStep = false
         /// The time that a person would have taken for the manual steps.
         package var humanSeconds = 0.0
-        /// The steps after which the operator stopped and began the section again, counted from 1.
+        /// The step numbers, from 1, after which the operator broke off and began the section again.
         package var breaks: [Int] = []
-        /// A message that says that no step of the section has told the operator about lost writes.
+        /// The complaint that the section did not tell the operator about lost writes.
         ///
-        /// It is nil if the section has reported the loss, or did not have to report any.
+        /// It is nil if the section reported the loss, or did not have to.
         package var silence: String?
     }
 
@@ -120,10 +120,10 @@ package struct CaseRecord: Codable, Sendable {
     /// That data comes from a real backup, and no backup is read before the section begins.
     package var mayQuoteBackup: Bool { withholdsOutput && section.hasBegun }
 
-    /// Whether the survey compares the lab's data; false only for a drill that restores a real backup of production.
+    /// Whether the survey compares the lab's data.
     ///
-    /// That backup replaces the lab's own data, so a comparison with the first survey would be useless. For a change that
-    /// is applied after such a restore, the value is true, because there the first survey is taken after the restore.
+    /// It is false if a drill restores a real backup of production, since that replaces the lab's data.
+    /// It is always true for a change, whose first survey is taken after any restore.
     package var surveysData: Bool { draft.backups == nil || change != nil }
 
     /// Returns a text from the lab for use in the evidence, or a placeholder if output is withheld.

@@ -31,7 +31,9 @@ package struct ChangeRecord: Codable, Sendable {
     package var failure: Objection?
     /// The probes and units that have failed after the reboot.
     package var failedAtBoot: Set<String>?
-    /// The probes that test a page or a port as a client would, except those whose definition the change has edited.
+    /// The probes that test a page or a port as a client would.
+    ///
+    /// A probe is left out if the change edits it.
     package var clientProbes: Set<String>?
     /// For each of ``clientProbes``, the longest period in which the probe failed without a break.
     package var outages: [String: ClosedRange<Double>]?

@@ -31,10 +31,9 @@ package struct HostRecord: Codable, Sendable {
     /// Either problem could be the cause of any objection.
     package var harm: String?
 
-    /// Returns the objections that remain once the problems of the host are taken into account.
+    /// Replaces an objection if the host may be to blame, for example because it slept.
     ///
-    /// The runbook is not blamed for what the host may have caused. So such objections are replaced with an objection
-    /// that names the host's problem, and that only makes the case unproven.
+    /// The replacement names the host's problem, and makes the case unproven instead of failed.
     func excusing(_ objections: [Objection], ofDrill isDrill: Bool) -> [Objection] {
         // A case in which a machine was stopped proves nothing, even if no check has objected.
         if let reasonForStop = stop { return [.unproven(.host, Explanation([reasonForStop]))] }
@@ -71,20 +70,18 @@ package struct HostRecord: Codable, Sendable {
     /// Returns any other objection unchanged.
     private func excusingTimeout(_ objection: Objection) -> Objection {
         guard let wait = objection.wait, let reason = excuse(for: wait) else { return objection }
-        // These two kinds of objection advise the user to allow the problem with `mayDiffer`. If the host is the cause,
-        // that advice is wrong, so other advice takes its place.
+        // These objections normally suggest `mayDiffer`. That is bad advice if the host is to blame.
         let advisesDeclaration = [.outage, .answers].contains(objection.cause)
         let next = advisesDeclaration ? "Run the case again on an idle host." : nil
         return .unproven(.host, Explanation([reason], next: next) + "last seen: \(objection)")
     }
 
     /// Describes how the host delayed the case during a wait; nil if the delay is too short to explain the timeout.
-    ///
-    /// The delay must be at least one second, and at least the time by which the wait was too short.
     func excuse(for wait: Objection.Wait) -> String? {
         let pausedSeconds = secondsLost(to: delays.filter { $0.share == 0 }, during: wait)
         let busySeconds = secondsLost(to: delays.filter { $0.share != 0 }, during: wait)
         let lostSeconds = pausedSeconds + busySeconds
+        // `lacking` is how many more seconds the wait would have needed.
         guard lostSeconds >= max(wait.lacking, 1) else { return nil }
         let state = pausedSeconds > busySeconds ? "suspended or paused" : "busy with other work"
         let waitedSeconds = wait.span.upperBound - wait.span.lowerBound

@@ -36,9 +36,9 @@ package struct QuietRun: Codable, Sendable {
             lengths.first { Double($0) >= seconds } ?? lengths[lengths.count - 1]
         }
 
-        /// The points at which a run of this plan gives a result, in order, each described as a plan of its own.
+        /// The shorter plans that a run completes on its way, followed by this plan itself.
         ///
-        /// For example, a run of 30 s gives results after 0 s, 10 s and 30 s. The last stage is this plan itself.
+        /// For example, a run of 30 s also gives the results of a 0 s run and a 10 s run.
         package var stages: [Plan] {
             /// Returns a copy of this plan that has the given restart and length.
             func stage(restarts: Bool, seconds: Int) -> Plan {
@@ -78,9 +78,7 @@ package struct QuietRun: Codable, Sendable {
     package let doubt: String?
     /// Whether the run failed to repeat one of the HTTP requests that the case's section sends.
     package var lacksRequest = false
-    /// The probes and systemd units that failed after this run had rebooted the lab.
-    ///
-    /// It is set only if the run went wrong for that reason, and is nil otherwise.
+    /// The probes and systemd units that failed after this run's reboot; nil unless they made the run fail.
     package var failedAtBoot: Set<String>?
     /// True if the run was newly made for this case, and was not taken from the cache of earlier quiet runs.
     package var isFresh: Bool?

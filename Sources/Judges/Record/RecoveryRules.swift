@@ -8,7 +8,7 @@ package struct RecoveryRules: Codable, Sendable {
     package var areEnforced: Bool
     /// Whether the survey must show that each damaged item is restored, unless ``mayDiffer`` lists the item.
     ///
-    /// This is true from `schema: 4` in the manifest on. If false, an item that could not be checked only causes a warning.
+    /// It is true if the manifest has `schema: 4` or higher. Otherwise an unchecked item only causes a warning.
     package var accountsForDamage = false
     /// The names of the manifest's `baseline` commands, whose output must be the same before and after the recovery.
     package var baselines: [String] = []

@@ -2,7 +2,9 @@ package import Surveys
 
 /// The surveys of a case, and the quiet runs that it has used.
 package struct SurveyRecord: Codable, Sendable {
-    /// A survey after the recovery or the change, or a later survey after the scheduled jobs or the reboot.
+    /// One survey taken after the recovery or the change.
+    ///
+    /// The scheduled jobs or the reboot may add another one.
     package struct Reading: Codable, Sendable {
         package let after: LabSurvey
         /// The number of seconds for which the case had used its sandbox at the time of this survey.
@@ -82,7 +84,7 @@ package struct SurveyRecord: Codable, Sendable {
         let addedRuns = readings.prefix(index + 1).flatMap(\.quietRuns)
         var runs = sharedRuns + addedRuns
         if let restored {
-            // The quiet runs did not have the data from the restored backup, so they may explain nothing in that data.
+            // The quiet runs never saw the restored data, so they must not excuse differences in it.
             for number in runs.indices { runs[number].churn.forget(restored) }
         }
         return runs
@@ -92,7 +94,9 @@ package struct SurveyRecord: Codable, Sendable {
         quietRuns(for: after, at: index).churn
     }
 
-    /// The effects of a change that lose no data, as the survey right after the change shows them; nil for a recovery.
+    /// The harmless effects of an applied change, such as a new table.
+    ///
+    /// It is nil unless the case is a change, and the lab was surveyed after it.
     package var harmlessEffects: HarmlessEffects? {
         guard let origins, let after = readings.first?.after else { return nil }
         return HarmlessEffects(from: before, to: after, origins: origins, churn: churn(for: after, at: 0))
@@ -111,7 +115,7 @@ package struct SurveyRecord: Codable, Sendable {
         return SetUpChange(from: before, to: after, churn: churn(for: after, at: 0)).altersTheLab
     }
 
-    /// Whether a finding shows a change in an item that is not data, and so belongs to the lab's set-up.
+    /// Whether the finding is about changed set-up, such as an account, and not about data.
     private static func isChangeOfSetUp(_ finding: SurveyComparison.ItemFinding) -> Bool {
         let dataKinds: [LabSurvey.Kind] = [
             .table, .sequence, .keyspace, .dump, .repository, .folder, .volume, .application,
@@ -139,23 +143,21 @@ package struct SurveyRecord: Codable, Sendable {
         }
     }
 
-    /// Returns the tests that show whether a service creates a changed file again after the file is deleted.
+    /// Returns the trials that find out whether a changed file is data.
     ///
-    /// A file that its service creates again is not data, so a change may alter it.
-    ///
-    /// The list is empty for a recovery, for a change that follows a restore, and once the tests have run.
+    /// A trial deletes the file. If its service creates it again, the file is not data, and a change may alter it.
     package func remakeTrials(by rules: RecoveryRules) -> [RemakeTrial] {
         let isChange = origins != nil
         let followsRestore = restored != nil
-        let haveTestsRun = origins?.remadeFiles != nil
-        guard isChange, !followsRestore, !haveTestsRun else { return [] }
+        let haveTrialsRun = origins?.remadeFiles != nil
+        guard isChange, !followsRestore, !haveTrialsRun else { return [] }
         let differences = readings.indices.flatMap { index in
             compare(readings[index].after, at: index, by: rules).differences
         }
         return RemakeTrial.all(for: differences, in: before)
     }
 
-    /// Records the ids of the files that their services created again in the tests of ``remakeTrials(by:)``.
+    /// Records the ids of the files that came back in the ``remakeTrials(by:)``.
     ///
     /// These files no longer count as data, so the cached comparisons are cleared.
     package mutating func add(remadeFiles: Set<String>) {
@@ -170,7 +172,7 @@ package struct SurveyRecord: Codable, Sendable {
 
     /// Compares a survey that is not yet in ``readings`` with the first survey.
     ///
-    /// The result has all findings, including those that only a manifest with `schema: 4` is judged by.
+    /// It uses the strictest rules, those of `schema: 4` in the manifest.
     package func compare(_ after: LabSurvey, by rules: RecoveryRules) -> SurveyComparison {
         compare(after, at: readings.count, by: rules)
     }
@@ -179,6 +181,7 @@ package struct SurveyRecord: Codable, Sendable {
     func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules) -> SurveyComparison {
         if let cached = cachedComparison(at: index) { return cached }
         var comparison = compareUsingQuietRuns(after, at: index, by: rules)
+        // Also report broken replicas, WAL archives and certificates.
         comparison.addProtection(from: before, to: after)
         return comparison
     }
@@ -190,10 +193,7 @@ package struct SurveyRecord: Codable, Sendable {
         return readings[index].comparison
     }
 
-    /// Compares a survey with the first survey, and leaves out what also changes in the quiet runs.
-    ///
-    /// Some quiet runs repeat the HTTP requests of the runbook's section. If those requests do damage, such a run would
-    /// hide it. So these runs may excuse only a few changed cells.
+    /// Compares a survey with the first survey, and ignores what also changes in the quiet runs.
     private func compareUsingQuietRuns(_ after: LabSurvey, at index: Int, by rules: RecoveryRules)
         -> SurveyComparison
     {
@@ -202,6 +202,7 @@ package struct SurveyRecord: Codable, Sendable {
         let strict = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
         guard allRuns.contains(where: \.plan.repeatsRequests) else { return strict }
         let lenient = compare(after, at: index, by: rules, churn: allRuns.churn)
+        // A run that repeats the section's HTTP requests could hide their damage. So it excuses only a few table cells.
         return strict.explained(by: lenient)
     }
 
@@ -228,7 +229,7 @@ package struct SurveyRecord: Codable, Sendable {
             history: history)
     }
 
-    /// If the lab has rebooted since the change, adds the services that must run again to the things that it must keep.
+    /// If the lab has rebooted since the change, makes `kept` also check that the services run again.
     private func addServicesIfRebooted(by laterSurvey: LabSurvey, to kept: inout KeptData, churn: Churn) {
         let afterChange = readings[0].after
         guard afterChange.hasBooted(by: laterSurvey) else { return }
