@@ -90,7 +90,7 @@ extension Churn.Changes {
 
     /// Combines the changes of two quiet runs.
     ///
-    /// A row counts as changing if it has changed in either run. It counts as lasting only if it has stayed in both runs.
+    /// A row may change if it has changed in either run. It must not disappear if neither run has deleted it.
     func adding(_ other: Self) -> Self {
         var sum = self
         sum.aspects.formUnion(other.aspects)

@@ -132,9 +132,9 @@ package struct Churn: Codable, Sendable, Equatable {
         boot.add(other.boot)
     }
 
-    /// Forgets the changes learned for restored data, so that this data is compared in full.
+    /// Makes sure that data from a real backup is compared in full.
     ///
-    /// Those changes were learned from the lab's own data, and may not apply to data from a backup.
+    /// The quiet runs have seen only the lab's own data. So they can excuse no difference in the restored data.
     package mutating func forget(_ restored: RestoredData) {
         for id in restored.ids { changes[id] = nil }
         // A restored file must not disappear, even if other files in its folder come and go.

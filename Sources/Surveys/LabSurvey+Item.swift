@@ -142,9 +142,9 @@ extension LabSurvey {
         /// In a cache or a backup, only the file names are compared. In the manifest's `data` folders, this is always nil.
         var looksLike: Name?
         var worth = Worth.data
-        /// Whether this item is an extra, such as a file outside all volumes and `data` folders.
+        /// Whether a change of this item fails a case only with `schema: 4` or later in the manifest.
         ///
-        /// A changed extra fails a case only with `schema: 4` or later in the manifest.
+        /// An example is a file that lies outside all volumes and `data` folders.
         package var isExtra = false
 
         // The following properties are filled only when a change is rehearsed.

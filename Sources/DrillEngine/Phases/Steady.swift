@@ -50,10 +50,15 @@ struct FirstSurvey: Phase {
         var paths = Targets()
         for block in plan.section.steps.flatMap(\.blocks) { paths.addPaths(in: block.script, on: nil) }
         survey.named = paths
-        // A quiet run can repeat a plain GET. For any other request, `alone` is nil.
-        let requests = plan.section.requests
-        survey.plainRequests = requests.filter { $0.alone != nil }.map(\.place)
-        survey.otherRequests = requests.filter { $0.alone == nil }.map(\.place)
+        for request in plan.section.requests {
+            // Only a plain GET can run without the rest of its section, so only that can be repeated in a quiet run.
+            let canRunAlone = request.alone != nil
+            if canRunAlone {
+                survey.plainRequests.append(request.place)
+            } else {
+                survey.otherRequests.append(request.place)
+            }
+        }
     }
 }
 

@@ -39,11 +39,11 @@ extension EvidenceBranch {
         return possibleChains.filter(\.store.hasChain)
     }
 
-    /// Returns the seals (signatures) of the earlier commits of one evidence folder, the newest first.
+    /// Returns the seals on this branch that belong to one evidence folder, the newest first.
     ///
-    /// - Parameter heads: The current end of each list of records in that folder.
+    /// - Parameter heads: The heads of that folder's chains.
     private func seals(ofFolderWith heads: [ChainHead], by keys: Set<PublicKey>) -> [EvidenceSeal] {
-        // `trail` is the name of a list. The first list's name identifies the folder.
+        // A folder is known by the id of its first chain.
         let folderID = heads.first?.trail
         return seals(by: keys).filter { $0.heads.first?.trail == folderID }
     }

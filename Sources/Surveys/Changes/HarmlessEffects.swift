@@ -188,7 +188,7 @@ package struct HarmlessEffects {
         return isOldParentGone || hasAbsolutePath
     }
 
-    /// Returns the name that follows `moved to`, such as a file's new folder or a table's new database.
+    /// Names the place to which an item has moved, such as a file's new folder or a table's new database.
     private static func destination(of old: Item, movedTo new: Item) -> String {
         let newParent = new.within
         if old.kind == .file {
