@@ -111,9 +111,8 @@ def test_record(name, new_project, tmp_path):
 
     (case,) = project.cases().values()
     assert case.verdict.get("cause") != "host", "the host was busy; record this case alone"
-    assert case["result"] == entry["result"] and all(part in case["reason"] for part in entry.get("says", [])), (
-        case.said
-    )
+    words = entry.get("says", []) + entry.get("begins", [])
+    assert case["result"] == entry["result"] and all(part in case["reason"] for part in words), case.said
     (file,) = tmp_path.glob("*.json")
     libraries = r"\w+" if entry["lab"] == "apps" else "pip|setuptools|pkg_resources|passlib|pytz|tzdata"
     recording = without_libraries(json.loads(file.read_text()), libraries)

@@ -225,6 +225,13 @@ def own_output(place: Place, unit: str, since: float) -> str:
     return "\n".join(one["MESSAGE"] for one in own or entries)
 
 
+def is_too_young(status: Json) -> bool:
+    """Whether a container has been started again, and has not yet run for as long as it did before it died."""
+    running, end = status["state"].get("running"), status["lastState"]["terminated"]
+    last_life = moment(end.get("finishedAt")) - moment(end.get("startedAt"))
+    return running is not None and time.time() - moment(running.get("startedAt")) < last_life + 5
+
+
 def errors(place: Place, since: float) -> Iterator[Json]:
     """The services that have died and are not well again, and the pods that are not ready, each with its output."""
     for state in [*unit_states(place, since, only_deaths=True), *container_states(place, since)]:
@@ -236,6 +243,8 @@ def errors(place: Place, since: float) -> Iterator[Json]:
     for meta, status, has_died in suspect_containers(place):
         if not status.get("ready"):
             command = [*place.kubectl, "logs", "-n", meta["namespace"], meta["name"], "-c", status["name"]]
+            if has_died and is_too_young(status):
+                command.append("--previous")
             waiting = status["state"].get("waiting", {})
             output = place.ask(*command, "--tail", LINES) or waiting.get("message") or waiting.get("reason", "")
             name = f"container {status['name']} of pod {meta['namespace']}/{meta['name']}"
