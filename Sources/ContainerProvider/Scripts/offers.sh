@@ -38,6 +38,11 @@ fi
 chroot root bash -euo pipefail -s "$offers" "$work" "$suite" >disk/log 2>&1 <<'END' || fail
 cd "$1"
 shopt -s nullglob
+# The lab of each commit installs these packages again, and unpacking xz is slow. So they are stored with zstd, with the
+# same files and scripts. A package that this dpkg cannot pack again stays as it is.
+repack() { dpkg-deb --raw-extract "$1" "$1.files" && dpkg-deb --nocheck -Zzstd -z1 --build "$1.files" "$1.new" && mv "$1.new" "$1"; }
+export -f repack
+find "$2/cache/archives" -name '*.deb' -print0 | xargs -0 -r -n 1 -P "$(nproc)" bash -c 'repack "$0" || true; rm -rf "$0.files"'
 for file in "$2"/cache/archives/*.deb; do
     # apt writes the colon of a version as %3a, which it would decode again in a file: address.
     name=${file##*/}

@@ -82,6 +82,19 @@ package struct ChangeRun: Sendable {
         let changeCase = ChangeCase(afterDrill: restore?.one.drill, variant: variant)
         let label = CaseLabel(changeCase, base: change.base, say: fixture.subject.say)
         let knownBase = try await studyBaseFirstIfNeeded()
+        // The base takes longer than most changes. So its sandbox starts at once, and does not wait for the other one.
+        let pendingBase = Task { try await studyBaseBeside(unlessKnown: knownBase) }
+        return try await pendingBase.endingAfter {
+            try await verdict(labelled: label, in: run) { checks in
+                try await play(variant, in: checks, knowing: knownBase, awaiting: pendingBase)
+            }
+        }
+    }
+
+    /// Runs some checks in a newly restored lab of the base, and writes their verdict.
+    private func verdict(
+        labelled label: CaseLabel, in run: CurrentRun, of play: @Sendable (CheckRun) async throws -> Void
+    ) async throws -> Verdict {
         // A drill that runs before the change is the first round of the case.
         let round: CaseLab.Round = restore == nil ? .only : .second
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
@@ -92,7 +105,7 @@ package struct ChangeRun: Sendable {
                 quietRuns: study.quietRuns, recordings: fixture.subject.settings.recordings,
                 round: round
             ) { checks in
-                try await play(variant, in: checks, knowing: knownBase)
+                try await play(checks)
             }
         }.verdict
     }
@@ -119,15 +132,17 @@ package struct ChangeRun: Sendable {
     ///
     /// A variant first applies the change, and then applies it again or reverts it. Only that second step is judged.
     ///
-    /// - Parameter knownBase: What the base does without the change; if nil, a second sandbox measures that meanwhile.
+    /// - Parameters:
+    ///   - knownBase: What the base does without the change; nil while a second sandbox measures that.
+    ///   - pendingBase: The task that returns those measurements in either case.
     private func play(
-        _ variant: Verdict.ChangeVariant?, in checks: CheckRun, knowing knownBase: UnchangedLab?
+        _ variant: Verdict.ChangeVariant?, in checks: CheckRun, knowing knownBase: UnchangedLab?,
+        awaiting pendingBase: Task<UnchangedLab, any Error>
     )
         async throws
     {
         try await change.review(in: checks)
         guard await checks.holds else { return await checks.note("Nothing was applied.") }
-        async let pendingBase = studyBaseBeside(unlessKnown: knownBase)
         try await checks.runner.run(openingPhases(for: variant))
         let answersAfterRestore = try await restoreFirst(in: checks, knowing: knownBase)
         try await checks.runner.run(preparation(for: variant) + [StartClients()])
@@ -137,7 +152,7 @@ package struct ChangeRun: Sendable {
             [Apply(change: judgedChange, timings: fixture.subject.timings)], on: changedLab)
 
         if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
-        let base = try await pendingBase
+        let base = try await pendingBase.cancellableValue
         var phases = basicChecks(of: judgedChange, against: base)
         if variant != .appliedTwice {
             phases += furtherChecks(of: judgedChange, expecting: answersAfterRestore ?? base.specification)

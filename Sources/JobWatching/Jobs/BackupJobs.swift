@@ -120,9 +120,11 @@ package struct BackupJobs {
 
     private func run(_ scheduled: ScheduledJob, watching data: [String: Set<String>]) async throws -> Job {
         try scheduled.checkSchedule()
+        let lab = lab
+        async let stampOnMachines = lab.lines(on: lab.machines) { _ in "touch /run/drill-stamp" }
+        async let stampAtHome = lab.output(of: LabCommand("touch ~/.drill-stamp"))
         let watch = try await FileReads(of: files.merging(data) { $0.union($1) }, in: lab)
-        _ = try await lab.lines(on: lab.machines) { _ in "touch /run/drill-stamp" }
-        try await lab.output(of: LabCommand("touch ~/.drill-stamp"))
+        _ = try await (stampOnMachines, stampAtHome)
         var job = Job(scheduled: scheduled)
         let began = Date()
         if let section = scheduled.section {
@@ -130,6 +132,8 @@ package struct BackupJobs {
         } else {
             try await lab.output(of: scheduled.command)
         }
+        async let isAtHome = lab.succeeds(
+            LabCommand("find ~ -name '.*' -prune -o -type f -cnewer ~/.drill-stamp -print | grep ."))
         let events = try await watch.end()
         job.read = events.read
         job.listed = events.listed
@@ -148,9 +152,8 @@ package struct BackupJobs {
             return "find / \(pruned.joined()) -type f -size +0 -cnewer /run/drill-stamp -print || true"
         }.mapValues(Set.init)
         job.writesObjects = sandbox.hasObjects(writtenSince: began)
-        let isAtHome = try await lab.succeeds(
-            LabCommand("find ~ -name '.*' -prune -o -type f -cnewer ~/.drill-stamp -print | grep ."))
-        job.places = (job.writesObjects ? ["a bucket"] : []) + (isAtHome ? ["the operator's side"] : [])
+        job.places = job.writesObjects ? ["a bucket"] : []
+        if try await isAtHome { job.places.append("the operator's side") }
         return job
     }
 
