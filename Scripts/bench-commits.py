@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """bench-commits.py RELEASE [ROUNDS]: times three harmless commits in a row, with a release and with this checkout.
 
-The lab is Tests/verdicts/office. The two programs take turns, and each turn has commits that no cache has seen. The lab
-before the first commit is built beforehand. The release is built once, in .build/release-COMMIT.
+The lab is Tests/verdicts/office. The two programs take turns, and each turn has commits that no cache has seen. As in a
+real history, the three follow an earlier commit, and find in the cache what that one has left. The lab of the earlier
+commit is built beforehand. The release is built once, in .build/release-COMMIT.
 """
 
 import os
@@ -17,9 +18,10 @@ import uuid
 from pathlib import Path
 
 TOP = Path(__file__).resolve().parents[1]
-# Each commit appends a text to a file: a migration, a setting of nginx, and a new release of the app.
+# Each commit appends a text to a file: two migrations, a setting of nginx, and a new release of the app.
 COMMITS = [
     ("migrations/002.sql", "create index on invoices (customer); -- {}\n"),
+    ("migrations/003.sql", "create index on invoices (customer, id); -- {}\n"),
     ("files/site.conf", "client_max_body_size 20m; # {}\n"),
     ("templates/app.py", "# {}\n"),
 ]
@@ -60,7 +62,7 @@ def commit_all(project: Path) -> None:
 
 
 def stop_next_base(printed: str) -> None:
-    """The build for a fourth commit must not slow the next turn."""
+    """The build for a further commit must not slow the next turn."""
     for pid in re.findall(r"process (\d+) builds", printed):
         subprocess.run(["kill", pid], stderr=subprocess.DEVNULL)
         while Path(f"/proc/{pid}/cwd").exists():
@@ -91,12 +93,13 @@ def turn(program: Path) -> list[float]:
 def main(release: str, rounds: str = "2") -> None:
     programs = {release: program_of(release), "this checkout": TOP / ".build/debug/drillctl"}
     totals: dict[str, list[float]] = {name: [] for name in programs}
-    print("| program | first | second | third | in all |\n|---|---|---|---|---|", flush=True)
+    print("| program | earlier commit | first | second | third | the three |\n|---|---|---|---|---|---|", flush=True)
     for _ in range(int(rounds)):
         for name, program in programs.items():
             seconds = turn(program)
-            totals[name].append(sum(seconds))
-            print(f"| {name} | " + " | ".join(f"{one:.0f} s" for one in [*seconds, sum(seconds)]) + " |", flush=True)
+            total = sum(seconds[1:])
+            totals[name].append(total)
+            print(f"| {name} | " + " | ".join(f"{one:.0f} s" for one in [*seconds, total]) + " |", flush=True)
     old, new = map(statistics.median, totals.values())
     print(f"\nThree commits take {new / old:.2f} times as long as with {release}.")
 
