@@ -16,7 +16,9 @@ package enum LastError {
         return (error ?? own.last ?? all.last)?.shortened(to: longest)
     }
 
-    /// Splits an output into messages. A line that ends with a colon goes on in the indented lines below it.
+    /// Splits an output into messages.
+    ///
+    /// A line that ends with a colon goes on in the indented lines below it.
     private static func messages(in output: String) -> [String] {
         var messages: [String] = []
         // The indentation of the line that has ended with a colon, while its message goes on.
@@ -38,7 +40,7 @@ package enum LastError {
         return messages
     }
 
-    /// Whether a message has no cause of its own, as in "An error occurred, see the log for details."
+    /// Whether a message has no cause of its own, such as `An error occurred, see the log for details`.
     private static func onlyPointsElsewhere(_ message: String) -> Bool {
         !message.contains(":") && message.contains(/(?i)\b(see|refer to|check)\b.*\b(logs?|above|details)\b/)
     }

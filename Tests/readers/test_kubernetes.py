@@ -351,5 +351,6 @@ def test_the_numbers_of_a_workload_are_kept_and_those_of_a_secret_are_not(cluste
         kubectl patch secret login -p '{"stringData": {"lifetime": "1h"}}'""")
     read = cluster.machine.read("kubernetes", isForChange=True)
     values = read["definition of Deployment shop/web"]["plainValues"]
-    assert values["spec.progressDeadlineSeconds"] == "3600" and "30s" in values.values() and "48151623" not in values.values()
+    assert values["spec.progressDeadlineSeconds"] == "3600"
+    assert "30s" in values.values() and "48151623" not in values.values()
     assert "plainValues" not in read["secret shop/login"]
