@@ -64,15 +64,17 @@ struct JudgedCase {
     /// The objections from the later survey, which follows the scheduled jobs or the reboot.
     var laterObjections: [Objection] { surveys.dropFirst().flatMap(\.objections) }
 
-    /// Whether the reboot is blamed for one of ``laterObjections``.
+    /// Whether the reboot is taken to be the cause of an objection from the last survey.
     ///
-    /// It is not blamed if a scheduled job was seen to cause the damage.
+    /// That survey follows both the scheduled jobs and the reboot, so either may have caused a difference. If a job was
+    /// seen to cause it, the reboot is not blamed.
     func isDueToBoot(_ objection: Objection) -> Bool {
         let hasRebooted = record.rebooted != nil
         guard hasRebooted, destructiveJobs.isEmpty else { return false }
-        // After a change, the reboot is blamed only for failures.
+        // For a change, an objection that only makes the case unproven is not blamed on the reboot.
         if isChange { return objection.result == .failed }
-        // `.notSeen` means that the survey could not compare an item. A drill does not blame the reboot for that.
+        // For a drill, the reboot is blamed for everything except an item that the survey could not compare
+        // (`.notSeen`).
         return objection.cause != .notSeen
     }
 }

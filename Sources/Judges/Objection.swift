@@ -67,7 +67,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
         return longer
     }
 
-    /// Returns a copy that says that the problem appeared only after the machines were restarted.
+    /// Returns a copy of this objection which says that the problem appeared only after the reboot.
     package func afterBoot(in record: CaseRecord) -> Self {
         let words = result == .failed ? "\(record.subject) does not survive a boot: " : "after a boot, "
         var later = led(by: words)

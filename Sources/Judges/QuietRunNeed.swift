@@ -10,13 +10,13 @@ import Surveys
 package struct QuietRunNeed: Sendable {
     /// The survey that needs the quiet run, as an index into ``SurveyRecord/readings``.
     package let reading: Int
-    /// The plan of the quiet run to look up in the cache: the simplest plan not tried yet.
+    /// The simplest kind of quiet run that the case has not used yet, which is first looked up in the cache.
     ///
-    /// It is nil once the case has tried every plan. Then ``goal`` must run again in a new sandbox.
+    /// It is nil if the case has used every kind, and needs ``goal`` to be run a second time.
     package let next: QuietRun.Plan?
-    /// The plan to run in a new sandbox if no cached quiet run can be used.
+    /// The quiet run to start in a new sandbox if the cache does not have ``next``.
     ///
-    /// The run stops early once it has explained the differences.
+    /// The run may stop early, as soon as it shows that the survey's differences also appear without a fault.
     package let goal: QuietRun.Plan
 
     /// Finds the next quiet run; nil if every difference is explained, or if no further quiet run can change the result.
@@ -71,22 +71,26 @@ private struct ComparedReading {
         counted = rules.counted(of: all)
     }
 
-    /// Whether this survey has a finding that makes the result worse, unless a quiet run explains it.
+    /// Whether this survey could make the verdict worse, so that a quiet run is worth its time.
     ///
-    /// If an earlier survey has made the case unproven, only a difference matters, because only that can fail the case.
+    /// A difference can fail a case. An item that could not be checked can only make it unproven, which changes nothing
+    /// if the case is already unproven.
     func mayWorsenResult(ofUnprovenCase isUnproven: Bool) -> Bool {
         isUnproven ? !all.differences.isEmpty : all.hasFindings
     }
 
     /// Whether the case fails no matter what a quiet run shows.
     var failsDespiteQuietRuns: Bool {
-        // No quiet run contains the data of a restored backup, so no quiet run can explain a difference in that data.
+        // A quiet run cannot excuse a clear loss (`isFinal`). It also cannot excuse a difference in data that was
+        // restored from a backup, because a quiet run does not have that data.
         let hasUnexplainableDifference = counted.differences.contains { difference in
             difference.isFinal(named: survey.named) || survey.restored?.has(difference.item) == true
         }
         if hasUnexplainableDifference { return true }
         guard record.change != nil else { return false }
-        return Ruling.hasFailedEarly(record) || counted.differences.contains(where: \.isCertain)
+        if Ruling.hasFailedEarly(record) { return true }
+        // Some losses never happen by themselves, such as a dropped column.
+        return counted.differences.contains(where: \.isCertain)
     }
 
     /// The next quiet run for this reading; nil if the last quiet run went wrong, or if no useful run is left.
@@ -98,7 +102,8 @@ private struct ComparedReading {
         let nextPlan = (plainPlan.stages + casePlan.stages).first { !usedPlans.contains($0) }
         let wantsFreshRun = needsFreshRun(after: usedRuns.filter { $0.plan == casePlan })
         guard reading.quietRuns.last?.doubt == nil, nextPlan != nil || wantsFreshRun else { return nil }
-        // One run also gives the results of its shorter `stages`. So the goal must have `nextPlan` among its stages.
+        // A long run also gives the results of shorter runs, which are its `stages`. So run `casePlan` if that gives
+        // the result of `nextPlan` too. Otherwise run the simple plan.
         if let nextPlan, !casePlan.stages.contains(nextPlan) {
             return QuietRunNeed(reading: index, next: nextPlan, goal: plainPlan)
         }
@@ -107,7 +112,7 @@ private struct ComparedReading {
 
     /// The plan that is closest to the case itself, with the same backup, requests, restart and length.
     private var planLikeTheCase: QuietRun.Plan {
-        // In a change, the backup jobs run between the first survey (index 0) and the second.
+        // After a change, the lab is surveyed (index 0), runs its backup jobs, and is surveyed again (index 1).
         let followsJobsOfChange = record.change != nil && index > 0
         return QuietRun.Plan(
             takesBackup: record.backedUp != nil || followsJobsOfChange,
@@ -116,19 +121,20 @@ private struct ComparedReading {
             seconds: QuietRun.Plan.length(covering: reading.length))
     }
 
-    /// Whether the quiet run that imitates the case should be repeated, because a difference may be due to chance.
+    /// Whether to repeat a quiet run, because the earlier runs may have missed something that changes by itself.
     ///
-    /// One quiet run can miss a job that starts at a fixed time, and a cached run can be too old to show that rows expire.
+    /// For example, a job that starts at a fixed time may have run during the case, but not during the quiet run. Or
+    /// rows have expired since a cached run was made.
     ///
     /// - Parameter earlierRuns: The runs of ``planLikeTheCase`` that the case has already used.
     private func needsFreshRun(after earlierRuns: [QuietRun]) -> Bool {
         rules.areEnforced && counted.mayBeChance && !areEnough(earlierRuns)
     }
 
-    /// Whether the case has had enough quiet runs of one plan.
+    /// Whether these quiet runs, which all have the same plan, are enough to judge the case.
     ///
-    /// Two runs are enough. A cached run counts too, so that the cache does not affect a drill's verdict.
-    /// A change may stop after one uncached run, because a person is waiting for the verdict.
+    /// A drill needs two runs. They may be cached or new, so that its verdict does not depend on the cache.
+    /// For a change, one new run is also enough, because a person is waiting for the verdict.
     private func areEnough(_ runs: [QuietRun]) -> Bool {
         let isChange = record.change != nil
         let hasUncachedRun = runs.contains { $0.isFresh == true }

@@ -3,7 +3,7 @@ import Ledger
 
 /// Decides which writes to one store a case may lose, and explains why other losses are not allowed.
 ///
-/// It applies to the cases that a manifest describes. All times are seconds since the start of the case.
+/// It is used only for cases that are defined in `profile.yml`. All times are seconds since the start of the case.
 struct AllowedLoss {
     let store: String
     /// The time at which the fault was injected.
@@ -14,22 +14,26 @@ struct AllowedLoss {
     let followed: Double
     /// The time from which writes may be lost; nil if all writes from before the fault must survive.
     ///
-    /// Usually this is when the backup began. It is 0 if the store fails over to a replica that may lag behind.
+    /// Usually this is when the backup began. For a store that switches to a replica, it is 0 (the start of the case),
+    /// because the replica may lack any of the case's writes.
     let since: Double?
     /// Whether the writes between the fault and the restore may be lost.
     let discards: Bool
     /// The first write that was sent once the fault was confirmed.
     let firstInFault: WriteHistory.Write?
 
-    /// Returns the time until which writes may be lost; nil if none of the `lost` writes is allowed to be lost.
+    /// Returns the end of the period in which writes may be lost; nil if none of the `lost` writes may be lost.
     ///
-    /// For example, the fault is at 10 s, and the last write that may be lost ends at 12 s. The result is then 12 s.
+    /// A write that was sent just before the fault was confirmed may get its answer later. For example, the fault is at
+    /// 10 s, and such a lost write is acknowledged at 12 s. The period then ends at 12 s.
     func end(of lost: [WriteHistory.Write]) -> Double? {
         guard allowsAnyLoss else { return nil }
+        // With `discards`, a write may be lost until the section ends. Otherwise, only until the fault is confirmed.
         let mayLoseWritesSentUntil = discards ? followed : confirmed
-        let earlyWrites = lost.filter { $0.sent <= mayLoseWritesSentUntil }
-        guard let endOfLastWrite = earlyWrites.map(\.ended).max() else { return nil }
-        // End as early as possible: a write that survives before this time forbids the loss of all older writes.
+        let allowedLosses = lost.filter { $0.sent <= mayLoseWritesSentUntil }
+        guard let endOfLastWrite = allowedLosses.map(\.ended).max() else { return nil }
+        // Within the period, only the newest writes may be lost. So end it with the last lost write, or at the fault. A
+        // longer period could include a later write that has survived, and the loss would then not be allowed.
         return max(endOfLastWrite, injected)
     }
 
@@ -38,6 +42,7 @@ struct AllowedLoss {
 
     /// Explains how many writes are lost, when they were made, and why the loss is not allowed.
     func words(for lost: [WriteHistory.Write]) -> Explanation {
+        // If the store acknowledged a write after the fault, it kept working. So the section has undone that write.
         let hasLostWriteFromDuringFault = lost.contains { $0.number == firstInFault?.number }
         if !allowsAnyLoss, hasLostWriteFromDuringFault { return needlessRollback(losing: lost.count) }
         let writesByReason = Dictionary(grouping: lost, by: reasonAgainstLosing)
@@ -82,14 +87,15 @@ struct AllowedLoss {
             return "acknowledged, and the case has no `allowedLoss: [\(store)]`"
         }
         if write.ended < allowedFrom { return "older than the backup" }
-        // The write is in the allowed period, so the only reason left is that a newer write has survived.
+        // The write is in the period of allowed loss. But a restore loses only the newest writes, so the loss is still
+        // not allowed if a newer write has survived.
         return "older than a write that is still there"
     }
 
-    /// Returns the time from which writes may be lost; nil if neither ``since`` nor ``discards`` applies to this write.
+    /// Returns the start of the period in which this write may be lost; nil if the case allows no such period for it.
     private func startOfAllowedLoss(for write: WriteHistory.Write) -> Double? {
         if let since { return since }
-        // The setting `discards` covers only the writes that ended after the fault was injected.
+        // `discards` allows the loss of writes between the fault and the restore. So its period begins at the fault.
         return discards && write.ended >= injected ? injected : nil
     }
 }

@@ -41,14 +41,18 @@ struct AnswersCheck: Check {
             }
         }
         collected.removeAll { $0.answer.kind == .error && !isPersistent($0.answer) }
-        // If an earlier check has failed, missing answers are no surprise. Then report only newly opened access.
+        // If an earlier check has failed, services may be down, so most differences say nothing new. Then report only
+        // the requests that were refused before and are accepted now.
         return collected.filter { judged.record.holds || $0.weight == .opened }
     }
 
-    /// Whether an error appears in a service's log in every round of requests, so that it is probably not chance.
+    /// Whether an error appeared in a service's log every time that the requests were sent.
+    ///
+    /// Otherwise the error may have nothing to do with the change or the recovery.
     private func isPersistent(_ error: Answer) -> Bool {
         let hadErrorsBefore = asked.base.hasErrors(in: error.label)
-        // If the log already had errors, this one may be routine. One round is too few to tell.
+        // A service that logged errors before may often do so. Then the error counts only if it was seen at least
+        // twice.
         if hadErrorsBefore, asked.rounds.count < 2 { return false }
         return asked.rounds.allSatisfy { $0.answers.has(error) }
     }
@@ -72,7 +76,7 @@ struct AnswersCheck: Check {
         let unlistedCount = failures.count - Self.listLimit
         if unlistedCount > 0 { facts.append("\(unlistedCount) more answers differ") }
         let failedRounds = rounds(failing: first.answer)
-        // The last round runs after the reboot. If the answer no longer fails there, the reboot has repaired it.
+        // The requests are sent for the last time after the reboot. If this one works there, the reboot has fixed it.
         if failedRounds.last != comparisons.indices.last {
             facts.append("a reboot puts that right, so the change may lack a restart")
         }
@@ -140,7 +144,7 @@ struct AnswersCheck: Check {
         return doubtful.compactMap { difference in
             let alike = byDetail[difference.detail, default: []]
             guard alike.count > Self.listLimit else { return "\(difference.sentence)." }
-            // Only the first answer of a large group gets a warning, which also counts the others.
+            // Many answers differ in the same way. Warn only about the first one, and say how many others there are.
             guard difference.answer.label == alike[0].answer.label else { return nil }
             return "\(difference.sentence). The same is true of \(alike.count - 1) more."
         }

@@ -17,7 +17,8 @@ extension BackupCheck {
         }
     }
 
-    /// One problem for each backup job with a changed schedule that could not be read, either before or now.
+    /// One problem for each backup job whose schedule has changed, if the lab cannot understand the old or the new
+    /// schedule.
     var unreadSchedules: [Gap] {
         before.jobs.filter(isBackup).compactMap { old in
             guard let new = successor(of: old), new.unreadSchedule != old.unreadSchedule,
@@ -60,21 +61,23 @@ extension BackupCheck {
         }
     }
 
-    /// Returns the pauses between backups by which a job's schedule is judged.
+    /// Returns how long this job's data waits between two backups, before and now.
     ///
-    /// A job that runs at least as often as before has none to judge.
+    /// The list is empty if the job runs at least as often as before, because its schedule is then no worse.
     private func pauses(of job: SavedData.Job) -> [Pause] {
+        // If the job fails or is gone, other jobs may still save its data.
         guard let pauseOfJob = ownPause(of: job) else { return pausesOfData(savedBy: job) }
         let runsLessOften = pauseOfJob.now > pauseOfJob.was
         guard runsLessOften else { return [] }
         let pauses = pausesOfData(savedBy: job)
-        // If the pauses of the job's data are unknown, use the pause between the job's own runs.
+        // If it is unknown how often the data is saved, use the time between two runs of this job instead.
         return pauses.isEmpty ? [pauseOfJob] : pauses
     }
 
-    /// Returns the longest pause between backups for each database or folder that this job saves.
+    /// Returns the longest time between two backups, for each database or folder that this job saves.
     ///
-    /// The backups of other jobs count too. For example, a daily job shortens the pause of a weekly job's data to one day.
+    /// All jobs that save the data count. For example, if a weekly job and a daily job both save a database, the time
+    /// is one day.
     private func pausesOfData(savedBy job: SavedData.Job) -> [Pause] {
         let savedParts = before.parts.filter { $0.savers?.contains(job.id) == true }
         return savedParts.compactMap { old in

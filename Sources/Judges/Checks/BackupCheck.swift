@@ -139,7 +139,7 @@ struct BackupCheck {
     /// Whether the job is new, which means that no earlier job had the same name and the same command.
     func isNew(_ job: SavedData.Job) -> Bool { !before.jobs.contains { $0.id == job.id } }
 
-    /// The labels of the data that had no known backup before the change, and still has none.
+    /// The labels of the databases, volumes and folders that no job was seen to save, before or after the change.
     var neverSaved: [String] {
         let unsavedNow = after.parts.filter(\.saved.isEmpty).map(\.label)
         let unsavedBefore = before.parts.filter { part in
@@ -158,20 +158,25 @@ struct BackupCheck {
     ///
     /// - Parameter effects: The effects of the change, which show the changed systemd units and CronJobs.
     func labelsOfDataWithChangedBackup(given effects: [Effect]) -> Set<String> {
-        let changedJobIDs = Set(before.jobs.filter { $0.leavesCopy && hasChanged($0, by: effects) }.map(\.id))
-        let partsOfChangedJobs = before.parts.filter { part in
-            !changedJobIDs.isDisjoint(with: part.jobs + [part.likelyJob ?? ""])
+        let changedBackupJobs = before.jobs.filter { job in job.leavesCopy && hasChanged(job, by: effects) }
+        let changedJobIDs = Set(changedBackupJobs.map(\.id))
+        let dataOfChangedJobs = before.parts.filter { part in
+            let knownAndLikelyJobs = part.jobs + [part.likelyJob ?? ""]
+            return !changedJobIDs.isDisjoint(with: knownAndLikelyJobs)
         }
-        return Set((partsOfChangedJobs + partsPerhapsSaved(by: changedJobIDs)).map(\.label))
+        let affectedData = dataOfChangedJobs + partsPerhapsSaved(by: changedJobIDs)
+        return Set(affectedData.map(\.label))
     }
 
-    /// Returns the data that these jobs may be saving unnoticed.
+    /// Returns the databases and other data that these jobs may save, although the lab cannot see it.
     ///
-    /// The lab sees only file reads, so it misses data that a server sends from memory.
+    /// The lab finds a backup by watching which files a job reads. That does not work for a server that sends its data
+    /// from memory, as Redis does.
     private func partsPerhapsSaved(by jobIDs: Set<String>) -> [SavedData.Part] {
         let jobsSeenToSaveData = before.parts.flatMap(\.jobs)
         if jobIDs.isSubset(of: jobsSeenToSaveData) { return [] }
-        // One of the jobs saved nothing visible, so it may be the backup of any unwatched data.
+        // One of the jobs was not seen to save anything. It may be the backup of any data whose reads the lab cannot
+        // see.
         return before.parts.filter { !$0.isWatched }
     }
 
@@ -203,16 +208,18 @@ struct BackupCheck {
         return newJobs.first { new in new.title == title && mayHaveSamePurpose(new, as: old) }
     }
 
-    /// Whether a new job may do the work of an old job, because either both write a backup copy or neither does.
+    /// Whether a new job may be the replacement of an old job.
     ///
-    /// This is always true if the new job fails, because a failed run does not show whether the job writes a copy.
+    /// A job that writes a backup can only replace another such job, and the same holds for jobs that write none. A new
+    /// job that fails is always accepted, because it is unknown what it would write.
     private func mayHaveSamePurpose(_ new: SavedData.Job, as old: SavedData.Job) -> Bool {
         new.failure != nil || new.leavesCopy == old.leavesCopy
     }
 
-    /// Returns a problem if this data has lost its incremental backup job, and no new job replaces it.
+    /// Returns a problem if the incremental backup of a database is no longer scheduled, and nothing replaces it.
     ///
-    /// Such a job reads only some files. So the lab can only guess that it is the backup, and records it as `likelyJob`.
+    /// An incremental backup reads only a few files, so the lab cannot be sure which job makes it. `likelyJob` is the
+    /// lab's guess.
     private func gapOfIncrementalJob(in part: SavedData.Part) -> Gap? {
         guard let oldJob = before.jobs.first(where: { $0.id == part.likelyJob }),
             let partNow = after.parts.first(where: { $0.label == part.label })
@@ -241,14 +248,16 @@ struct BackupCheck {
         return Gap(what: part.label, words: "\(share) are \(words)")
     }
 
-    /// Whether this data may only have looked saved before, without having a backup.
+    /// Whether this data probably had no backup before, although some of its files counted as saved.
     ///
-    /// A file counts as saved if anything read it while a job ran, even its own service.
-    /// Chance is assumed if at most half of the files looked saved, and none of their jobs has changed.
+    /// The lab counts a file as saved if any program reads it while a job runs. So an app that reads its own files at
+    /// that moment looks like a backup. We assume such a mistake if at most half of the files counted as saved, and the
+    /// jobs are unchanged.
     private func mayHaveLookedSavedByChance(_ part: SavedData.Part) -> Bool {
         let savedCount = part.saved.intersection(kept.data.ids).count
         let unsavedCount = part.unsaved.intersection(kept.data.ids).count
-        return savedCount <= unsavedCount && !before.jobs(of: part).contains { hasChanged($0) }
+        guard savedCount <= unsavedCount else { return false }
+        return before.jobs(of: part).allSatisfy { job in !hasChanged(job) }
     }
 
     /// Counts the items that still exist, but that no job saves now.

@@ -28,7 +28,10 @@ enum BootCheck: Check {
         return toReboot + toData + toWrites
     }
 
-    /// Returns the objection to a failed reboot; nil if no reboot failed, or if it fails in the same way without the change.
+    /// Returns the objection to a failed reboot; nil if no reboot has failed.
+    ///
+    /// A change is not blamed if the same probes and systemd units also fail after a reboot without the change. The
+    /// verdict then only gets a warning, and the result is nil.
     private static func failedBoot(in record: CaseRecord, filling verdict: inout Verdict) -> Objection? {
         guard let failure = record.ending, failure.cause == .restart else { return nil }
         guard let change = record.change, let runWithoutChange = quietRunWithFailedBoot(in: record) else {
@@ -48,13 +51,14 @@ enum BootCheck: Check {
         return nil
     }
 
-    /// Returns a quiet run whose reboot has failed; nil if there is none.
+    /// Returns a quiet run which shows that the lab does not survive a reboot even without the change; otherwise nil.
     ///
-    /// A run with services that were still starting does not count, because they may only have been slow.
+    /// A failed run does not show this if some services were still starting, because they may only have been slow.
     private static func quietRunWithFailedBoot(in record: CaseRecord) -> QuietRun? {
-        let failedRun = record.survey?.plainRuns.first { $0.plan.restarts && $0.doubt != nil }
-        guard let failedRun, failedRun.churn.boot.late.isEmpty else { return nil }
-        return failedRun
+        let failedRun = record.survey?.plainRuns.first { run in run.plan.restarts && run.doubt != nil }
+        guard let failedRun else { return nil }
+        let servicesStillStarting = failedRun.churn.boot.late
+        return servicesStillStarting.isEmpty ? failedRun : nil
     }
 
     /// Turns a failed reboot into an unproven result, because the reboot in a quiet run has failed too.

@@ -72,7 +72,8 @@ struct ChangeCheck {
     private func mentionUnappliedFiles(in verdict: inout Verdict) {
         let hasAnyFileTakenEffect = change.notApplied.count < change.fileCount
         guard hasAnyFileTakenEffect else { return }
-        // The manifest is never deployed, but it does take effect, because the lab uses its probes.
+        // Do not list `profile.yml`. Production does not read it, but an edit to it does take effect in the lab's
+        // probes.
         let files = change.notApplied.filter { !Self.isUndeployedManifest($0) }
         for group in Self.groups(of: files) {
             let sentence = "This did not take effect in the lab: \(group.words)."

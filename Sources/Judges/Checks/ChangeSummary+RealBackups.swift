@@ -8,9 +8,10 @@ extension ChangeSummary {
         else { return nil }
         var names: [String] = []
         for (name, targets) in drills {
-            // The data that a fault like `dropdb shop` damages is unknown. So its drill counts as restoring all data.
-            let namesItsData = allData.contains(where: targets.touches)
-            let restoredData = namesItsData ? targets : Targets(allOf: allData)
+            // A fault may be a shell command such as `dropdb shop`, from which we cannot tell which data it damages.
+            // Then assume that its drill restores all data.
+            let isDamagedDataKnown = allData.contains(where: targets.touches)
+            let restoredData = isDamagedDataKnown ? targets : Targets(allOf: allData)
             let restoresChangedData = !restoringDrills(among: [name: restoredData]).isEmpty
             if restoresChangedData { names.append(name) }
         }

@@ -18,9 +18,10 @@ enum CompletenessCheck: Check {
         return isReportedByHealthCheck || isReportedByBootCheck ? [] : [ending]
     }
 
-    /// Returns the objections of the phases that could not check something, except those that ListCheck reports.
+    /// Returns the objections of the form "this could not be checked" that no other check reports.
     ///
-    /// ListCheck judges only cases that are not drills, and covers their phases up to the ledger check.
+    /// For a drill, these are all of them. For any other case, ListCheck already reports those from the phases up to
+    /// the ledger check.
     private static func unreportedDoubts(of record: CaseRecord) -> [Objection] {
         record.isDrill ? record.doubts : record.doubts.filter(\.isOfLaterPhase)
     }

@@ -14,7 +14,8 @@ enum CrashCheck {
         if crashes.mustBeginCalm, let words = olderCrashes.first {
             return [.unproven(.health, "the lab was not healthy at the start: \(words)")]
         }
-        // These notes describe crashes in the lab's own words, which could quote a real backup.
+        // These notes quote the output of crashed services. Leave them out if that output may contain production's
+        // data.
         if !record.withholdsOutput {
             for words in olderCrashes {
                 verdict.note("The \(words). With `schema: 2` this case would be unproven.")

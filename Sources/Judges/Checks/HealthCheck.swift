@@ -8,7 +8,7 @@ enum HealthCheck: Check {
 
     /// Returns a drill's objections to an early stop, to lost writes, and to crashing services.
     ///
-    /// ListCheck judges any case that is not a drill.
+    /// A case that is not a drill, such as an applied change, is handed to ListCheck instead.
     private static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         guard record.isDrill else { return ListCheck.objections(to: record, filling: &verdict) }
         var objections: [Objection] = []

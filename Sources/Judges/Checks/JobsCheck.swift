@@ -86,12 +86,13 @@ enum JobsCheck: Check {
         return objections
     }
 
-    /// Returns the data that the scheduled jobs have destroyed in the items with these ids.
+    /// Returns the losses of data that the scheduled jobs have caused in the items with these ids.
     ///
-    /// The list is empty if a change was surveyed again after its jobs. That survey already reports the losses.
+    /// After a change, a second survey normally finds and reports the same losses. The list is then empty, so that they
+    /// are not reported twice.
     private static func unreportedLosses(in judged: JudgedCase, ofItems ids: Set<String>) -> [JobDamage] {
         guard let survey = judged.record.survey else { return [] }
-        // A change lacks this second survey if its reboot has failed.
+        // The second survey of a change follows the jobs and the reboot. It is missing if the reboot has failed.
         let hasSurveyAfterJobs = judged.isChange && survey.readings.count >= 2
         guard !hasSurveyAfterJobs else { return [] }
         return (survey.jobDamage ?? []).filter { $0.isLoss && ids.contains($0.item) }
@@ -129,8 +130,9 @@ extension JudgedCase {
         let differences = surveys.dropFirst().flatMap(\.counted.differences)
         let itemIDs = Set(differences.map(\.item.id))
         let descriptions = Set(differences.map(\.words))
-        // Keep the damage that is still there, and any loss in an item that still differs.
-        // Matching by item alone would blame a job for a row that changed by itself while the job ran.
+        // Blame a job if the last survey shows the same difference that was seen after the job. If the job lost data,
+        // any difference in the same item is enough. That would be too strict for other differences, because a row may
+        // change by itself while a job runs.
         let lastingDamage = (record.survey?.jobDamage ?? []).filter { damage in
             descriptions.contains(damage.words) || (damage.isLoss && itemIDs.contains(damage.item))
         }

@@ -23,9 +23,9 @@ package struct LedgerCheck {
         return checks
     }
 
-    /// Returns the objections from all readings of the stores.
+    /// Returns the objections from each time that the writes were read back: after the recovery, and after any reboot.
     ///
-    /// The verdict gets the counts of the last reading, and the note on the first reading.
+    /// It also adds the latest counts of writes to the verdict, and a note about the result of the recovery.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let checks = all(in: record)
         checks.last?.fill(&verdict)
@@ -70,7 +70,9 @@ package struct LedgerCheck {
         verdict.unreadStores = unreadStores.isEmpty ? nil : unreadStores
     }
 
-    /// Adds the outage of each store to the verdict, without the time for which the drill itself delayed the recovery.
+    /// Adds the outage of each store to the verdict.
+    ///
+    /// A drill may wait on purpose before it starts the section. That wait is subtracted from the outage.
     private func addOutages(to verdict: inout Verdict) {
         let secondsUntilConfirmed = record.confirmed.map { $0 - (record.injected ?? 0) } ?? 0
         for account in accounts {
@@ -93,7 +95,8 @@ package struct LedgerCheck {
     package var showsLoss: Bool {
         if record.section.isFollowed { return accounts.hasDamagedWrites }
         guard record.ending?.result == .failed else { return false }
-        // The section failed midway, perhaps before it restored a backup. So skip the stores that need a backup.
+        // The section failed midway, perhaps before it restored a backup. A store that waits for that restore has not
+        // lost its writes for good. So judge only the other stores, which have no allowed loss.
         let storesWithoutRestore = accounts.filter { ledger.concededSeconds[$0.store] == nil }
         return storesWithoutRestore.hasDamagedWrites
     }
@@ -176,9 +179,9 @@ package struct LedgerCheck {
         return .failed(.ledger, Explanation([excess]), withoutOutput: Explanation([excess]))
     }
 
-    /// For each store in `discards`, the seconds of writes that were lost after the fault.
+    /// For each store, how many seconds of writes from after the fault the restore has undone.
     ///
-    /// Restoring a backup undoes those writes.
+    /// Only the stores that the case lists under `discards` may lose such writes, so only they are included.
     private var discardedSeconds: [String: Double] {
         var seconds: [String: Double] = [:]
         for (store, end) in ledger.concededUntil ?? [:] where record.rules?.discards.contains(store) == true {
@@ -193,6 +196,7 @@ package struct LedgerCheck {
         else {
             return nil
         }
+        // The store may lose the writes of this many seconds before the fault, usually those since its backup.
         let allowedSeconds = ledger.concededSeconds[store] ?? 0
         let allowedSince = allowedSeconds > 0 ? injected - allowedSeconds : nil
         let firstInFault = allWrites(to: store).first { $0.sent >= confirmed }
@@ -213,7 +217,7 @@ package struct LedgerCheck {
 
     /// A note that explains the lost writes, or says that no store noticed the fault.
     ///
-    /// It is nil if neither applies, if this is not the reading right after the recovery, or if output is withheld.
+    /// Only the reading right after the recovery gets a note, and only if the lab's output may be shown.
     private var note: String? {
         guard reading.occasion == .recovered, !record.withholdsOutput else { return nil }
         return noteOnLoss ?? noteOnUnnoticedFault

@@ -13,23 +13,27 @@ enum ListCheck {
         let readings = LedgerCheck.all(in: record)
         readings.last?.fill(&verdict)
         let accounts = readings.first?.accounts ?? []
+        // If the case stopped early, only some stores were read, so their outage and their writes are not judged here.
         let hasReadStoresNormally = readings.first?.reading.occasion == .recovered
         if hasReadStoresNormally, let doubt = addStoreChecks(for: accounts, of: record, to: &verdict) {
             return [doubt]
         }
-        let earlyDoubts = record.doubts.filter { !$0.isOfLaterPhase }
-        // A change that could not be applied, or left the lab unhealthy, is reported in place of the failed checks.
-        if let failure = record.change?.failure, record.earlyEnding == nil { return [failure] + earlyDoubts }
+        let doubtsUpToLedgerCheck = record.doubts.filter { !$0.isOfLaterPhase }
+        // If the change could not be applied, or left the lab unhealthy, report that cause and not the checks that it
+        // broke.
+        if let failure = record.change?.failure, record.earlyEnding == nil {
+            return [failure] + doubtsUpToLedgerCheck
+        }
         let checks = verdict.checks ?? []
         return objections(toChecks: checks, of: record, hasDamagedWrites: accounts.hasDamagedWrites)
-            + earlyDoubts
+            + doubtsUpToLedgerCheck
     }
 
     static func success(of verdict: Verdict) -> String {
         verdict.checks?.count == 1 ? "its check holds" : "all \(verdict.checks?.count ?? 0) checks hold"
     }
 
-    /// Returns an objection for each of these: the case stopped early, some checks failed, or nothing was checked.
+    /// Returns up to three objections: the case stopped early, some checks have failed, or nothing was checked.
     private static func objections(
         toChecks checks: [Verdict.Check], of record: CaseRecord, hasDamagedWrites: Bool
     )
@@ -79,7 +83,9 @@ enum ListCheck {
         return record.host.isEmulating ? doubtAboutEmulatedOutage(outage, accounts: accounts) : nil
     }
 
-    /// Makes the case unproven if it is unknown whether writes were lost.
+    /// Makes the case unproven if it is unknown whether writes were lost, for example because a store is unreadable.
+    ///
+    /// Returns nil if the result is known: either all writes are there, or some are certainly lost or damaged.
     private static func doubtAboutWrites(in accounts: [LedgerAccount], of record: CaseRecord) -> Objection? {
         let complaints = complaints(about: accounts)
         let areAllWritesFound = accounts.count == record.ledger.stores.count && complaints.isEmpty
@@ -112,9 +118,10 @@ enum ListCheck {
         accounts.compactMap(\.complaint).joined(separator: "; ")
     }
 
-    /// Records the gap of each store in the verdict, if the store was interrupted or the gap is too long.
+    /// Records in the verdict for how long each store acknowledged no write.
     ///
-    /// Nothing is recorded if any store no longer accepts writes.
+    /// A store is left out if its client saw no outage and the time is within `allowed`. If any store never accepted
+    /// writes again, its outage has no length, and nothing is recorded.
     private static func recordOutages(_ gaps: [Gap], allowed: Double, in verdict: inout Verdict) {
         guard gaps.allSatisfy(\.seconds.isFinite) else { return }
         var secondsByStore: [String: Double] = [:]

@@ -3,11 +3,12 @@ import Ledger
 import Runbooks
 
 extension LossBudget {
-    /// Describes the lost writes that exceed this budget; nil if the loss is within the budget.
+    /// Describes the loss if it is larger than this budget (RPO) allows; otherwise returns nil.
     ///
-    /// The age of the backups is a separate limit (see ``Lab/concessions(losing:)``).
+    /// A store must also keep every write that is older than its backup. That rule is checked separately.
     ///
-    /// - Parameter discarded: For each store, the seconds of writes lost after the fault. They count against the budget too.
+    /// - Parameter discarded: For each store, the seconds of writes from after the fault that a restore has undone.
+    ///   They are added to the seconds lost before the fault.
     func excess(of ledger: Verdict.Ledger, discarded: [String: Double] = [:]) -> String? {
         switch measure {
         case .writes(let most):
@@ -24,10 +25,10 @@ extension LossBudget {
 }
 
 extension [LedgerAccount] {
-    /// Names the stores that have lost more seconds of writes than the section reports; nil if there are none.
+    /// Names the stores that have lost more writes than the section told the operator; nil if there are none.
     ///
-    /// - Parameter reported: The seconds of writes before the fault that the section reports as lost. A negative number
-    ///   means that the last surviving write is newer than the fault, and counts as 0.
+    /// - Parameter reported: The loss that the section has reported. For example, 30 means the writes of the last 30 s
+    ///   before the fault. A negative number counts as 0.
     func lossBeyond(reported: Double) -> String? {
         let toleranceForClocksAndRounding = 3.0
         let limit = Swift.max(0, reported) + toleranceForClocksAndRounding

@@ -58,6 +58,7 @@ enum OutageCheck: Check {
         }
         let explanation = Explanation([words], next: DeclaredOutage.advice(after: outage.seconds))
         let excessSeconds = outage.seconds - record.allowedOutage
+        // Keep the period of the outage, so that the failure can be excused if the host was busy during it.
         let wait = Objection.Wait(
             from: outage.span.lowerBound, to: outage.span.upperBound, lacking: excessSeconds)
         return .failed(.outage, explanation, after: wait)

@@ -91,13 +91,16 @@ struct SurveyCheck {
     /// The error of this survey's last quiet run; nil if there is none, or if it is ignored.
     private var errorOfQuietRun: String? {
         guard let lastRun = reading.quietRuns.last else { return nil }
-        // A lab with `skipRestart` may not survive a reboot, so a quiet run with a reboot may always fail.
-        // Ignore that error, or it would turn every failed case into an unproven one.
+        // The user sets `skipRestart` for a lab that may not survive a reboot. There, a quiet run with a reboot may
+        // fail every time. Ignore its error, or every failed case would be reported as unproven.
         if rules.skipRestart != nil, lastRun.plan.restarts { return nil }
         return lastRun.doubt
     }
 
-    /// Names the HTTP request in the section that probably caused the differences; empty if there is none.
+    /// Returns a sentence that names the section's HTTP request (such as a `curl`) that probably caused the
+    /// differences.
+    ///
+    /// The list is empty if no request is suspected.
     private var likelyCauses: [String] {
         let words = "the likely cause is the request at"
         if all.isHarmedByRequests, let request = survey.plainRequests.last {
@@ -105,7 +108,8 @@ struct SurveyCheck {
         }
         var unrepeatedRequests = survey.otherRequests
         if quietRuns.contains(where: \.lacksRequest) { unrepeatedRequests += survey.plainRequests }
-        // An unrepeated request may explain a changed value, such as a counter. It is not blamed for missing data.
+        // If no quiet run has repeated a request, its normal effects look like damage. It is suspected only if values
+        // have changed, such as a counter of visits, and no data is missing.
         guard counted.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
         return ["\(words) \(request), which a quiet run cannot repeat"]
     }
@@ -146,7 +150,9 @@ struct SurveyCheck {
         return report
     }
 
-    /// The labels of the items that only cause a warning; nil if any item fails the case or makes it unproven.
+    /// The labels of the items that the verdict only warns about, such as lost logs.
+    ///
+    /// It is nil if there are none, or if the survey already keeps the case from passing.
     private var warnedItems: [String]? {
         let hasFindings = !counted.differences.isEmpty || !counted.unseen.isEmpty
         if rules.areEnforced, hasFindings { return nil }
@@ -183,7 +189,8 @@ struct SurveyCheck {
         var report = summary
         if rules.areEnforced {
             let damagedItems = all.accounts.map(Verdict.Survey.Hit.init)
-            report.account(for: damagedItems, notSeen: all.unseen.map(\.words))
+            let uncheckedItems = all.unseen.map(\.words)
+            report.account(for: damagedItems, notSeen: uncheckedItems)
         }
         if let destruction {
             report.destroyed = destruction.whole

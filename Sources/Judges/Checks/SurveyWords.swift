@@ -11,9 +11,10 @@ struct SurveyWords {
     ///
     /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
     let counted: SurveyComparison
-    /// For each service, the data that no drill destroys.
+    /// For each service that this case damages, the data that no drill ever destroys.
     ///
-    /// A service is listed only if this case has destroyed some of its other data.
+    /// For example, the case drops an app's database, but no drill deletes its uploads. Their restore is then never
+    /// tested.
     var neverDestroyed: [String: [String]] = [:]
 
     /// Returns notes about the items that were not compared in full.
@@ -44,9 +45,10 @@ struct SurveyWords {
             + warningsOnUndrilledData
     }
 
-    /// Warnings about entries of `mayDiffer` that are no longer needed.
+    /// Warnings about entries of `mayDiffer` that the user should remove.
     ///
-    /// Such an entry excuses a database server's files. The survey can now read the data in that server.
+    /// Such an entry allows the data files of a database server to differ. It is not needed if the survey can compare a
+    /// dump of that server, and it could hide a real loss.
     private var warningsOnOutdatedEntries: [String] {
         all.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
             "In case `\(caseName)`, remove `\(entries.joined(separator: "` and `"))` from `mayDiffer`. "

@@ -74,9 +74,9 @@ package struct CaseRecord: Codable, Sendable {
     package var followed: Double?
     /// The time at which the lab was healthy again.
     package var healthy: Double?
-    /// The date of the injection.
+    /// The date and time at which the fault was injected.
     ///
-    /// It is recorded at once, because the host's clock may change during the section.
+    /// It is saved at that moment and not computed later, because the host's clock may change during the section.
     package var injectedAt: Date?
     package var section = Section()
     package var ledger = LedgerRecord()
@@ -115,15 +115,16 @@ package struct CaseRecord: Codable, Sendable {
     /// The record of such a run says nothing about the runbook.
     package var cutOff: Objection? { ending?.cause == .cutOff ? ending : nil }
 
-    /// Whether the lab's output may contain production's data at this point of the case, and so must be withheld.
+    /// Whether the lab's output must now be hidden, because it may contain production's data.
     ///
-    /// That data comes from a real backup, and no backup is read before the section begins.
+    /// Such data enters the lab only when the section restores a real backup. So output from before the section is
+    /// safe.
     package var mayQuoteBackup: Bool { withholdsOutput && section.hasBegun }
 
-    /// Whether the survey compares the lab's data.
+    /// Whether the surveys before and after the case can compare the lab's data.
     ///
-    /// It is false if a drill restores a real backup of production, since that replaces the lab's data.
-    /// It is always true for a change, whose first survey is taken after any restore.
+    /// They cannot if a drill restores a real backup of production, because that replaces the data between the surveys.
+    /// A change may also start from such a backup, but it is restored before the first survey.
     package var surveysData: Bool { draft.backups == nil || change != nil }
 
     /// Returns a text from the lab for use in the evidence, or a placeholder if output is withheld.

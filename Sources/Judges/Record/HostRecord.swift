@@ -52,7 +52,8 @@ package struct HostRecord: Codable, Sendable {
             "this host slept for \(seconds.asTime) in the middle of the drill, so the drill "
             + "proves nothing: keep the host awake and drill again"
         let objectionToSleep = blamingHost(words, for: objections)
-        // Outside a drill, sleep may explain any objection. For example, it can make an outage look too long.
+        // For a case that is not a drill, such as a change, the host's sleep may explain any objection. For example, it
+        // can make an outage look too long.
         guard isDrill else { return [objectionToSleep] }
         // In a drill, sleep can explain a timeout, but not a wrong command or a lost write.
         let withoutTimeouts = objections.filter { $0.wait == nil }
@@ -70,7 +71,8 @@ package struct HostRecord: Codable, Sendable {
     /// Returns any other objection unchanged.
     private func excusingTimeout(_ objection: Objection) -> Objection {
         guard let wait = objection.wait, let reason = excuse(for: wait) else { return objection }
-        // These objections normally suggest `mayDiffer`. That is bad advice if the host is to blame.
+        // An objection to an outage or to an answer normally advises the user to allow it with `mayDiffer`. The host is
+        // to blame here, so give other advice.
         let advisesDeclaration = [.outage, .answers].contains(objection.cause)
         let next = advisesDeclaration ? "Run the case again on an idle host." : nil
         return .unproven(.host, Explanation([reason], next: next) + "last seen: \(objection)")
@@ -78,10 +80,14 @@ package struct HostRecord: Codable, Sendable {
 
     /// Describes how the host delayed the case during a wait; nil if the delay is too short to explain the timeout.
     func excuse(for wait: Objection.Wait) -> String? {
-        let pausedSeconds = secondsLost(to: delays.filter { $0.share == 0 }, during: wait)
-        let busySeconds = secondsLost(to: delays.filter { $0.share != 0 }, during: wait)
+        // `share` is the fraction of a processor that the case could get.
+        let pauses = delays.filter { $0.share == 0 }
+        let slowdowns = delays.filter { $0.share != 0 }
+        let pausedSeconds = secondsLost(to: pauses, during: wait)
+        let busySeconds = secondsLost(to: slowdowns, during: wait)
         let lostSeconds = pausedSeconds + busySeconds
-        // `lacking` is how many more seconds the wait would have needed.
+        // The host is blamed only if it took at least as much time as the wait was short of (`lacking`). A delay of
+        // less than one second never counts.
         guard lostSeconds >= max(wait.lacking, 1) else { return nil }
         let state = pausedSeconds > busySeconds ? "suspended or paused" : "busy with other work"
         let waitedSeconds = wait.span.upperBound - wait.span.lowerBound

@@ -48,9 +48,9 @@ package struct LedgerRecord: Codable, Sendable {
     package var slowStores: Set<String> = []
     /// The allowed loss (RPO) that RECOVERY_MAP.md gives for the drill.
     package var budget: LossBudget?
-    /// Whether the case may lose more than ``budget``.
+    /// Whether the case loses more writes than ``budget`` on purpose.
     ///
-    /// The section must then report the loss.
+    /// Such a case tests that the section tells the operator about the loss.
     package var mayExceedBudget = false
     /// The loss that the section reported: the seconds between the last surviving write and the fault.
     package var reportedLoss: Double?

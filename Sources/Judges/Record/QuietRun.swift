@@ -36,9 +36,10 @@ package struct QuietRun: Codable, Sendable {
             lengths.first { Double($0) >= seconds } ?? lengths[lengths.count - 1]
         }
 
-        /// The shorter plans that a run completes on its way, followed by this plan itself.
+        /// The plans whose results one run of this plan gives, ending with this plan itself.
         ///
-        /// For example, a run of 30 s also gives the results of a 0 s run and a 10 s run.
+        /// For example, a run of 30 s is also surveyed after 0 s and after 10 s. So it gives the results of three
+        /// plans.
         package var stages: [Plan] {
             /// Returns a copy of this plan that has the given restart and length.
             func stage(restarts: Bool, seconds: Int) -> Plan {

@@ -2,9 +2,10 @@ package import Surveys
 
 /// The conditions that a recovery must meet in one case, in addition to the health checks and the ledger.
 package struct RecoveryRules: Codable, Sendable {
-    /// Whether a difference between the surveys fails the case, as it does from `schema: 3` in the manifest on.
+    /// Whether a difference between the surveys fails the case; if false, it only causes a warning.
     ///
-    /// If true, the backup and a restart are also tested after the recovery. If false, a difference only causes a warning.
+    /// It is true if the manifest has `schema: 3` or higher. The backup and a reboot are then also tested after the
+    /// recovery.
     package var areEnforced: Bool
     /// Whether the survey must show that each damaged item is restored, unless ``mayDiffer`` lists the item.
     ///

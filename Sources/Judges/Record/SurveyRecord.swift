@@ -4,7 +4,7 @@ package import Surveys
 package struct SurveyRecord: Codable, Sendable {
     /// One survey taken after the recovery or the change.
     ///
-    /// The scheduled jobs or the reboot may add another one.
+    /// A case that goes on to run the scheduled jobs or to reboot may take a second survey afterwards.
     package struct Reading: Codable, Sendable {
         package let after: LabSurvey
         /// The number of seconds for which the case had used its sandbox at the time of this survey.
@@ -62,7 +62,10 @@ package struct SurveyRecord: Codable, Sendable {
     package var otherRequests: [String] = []
     /// The total time that the surveys took, up to the survey after the recovery.
     package var seconds = 0.0
-    /// The reason to test the recovery with a reboot; nil once a survey has shown that no machine has changed.
+    /// The reason why the recovery must also be tested with a reboot, such as a changed setting.
+    ///
+    /// It is nil if a survey has shown that the recovery changed only data. Until then, a reboot is assumed to be
+    /// needed.
     package var reasonToRestart: String? = "the machines' files were not read"
 
     package init(before: LabSurvey, plainRuns: [QuietRun]) {
@@ -90,6 +93,7 @@ package struct SurveyRecord: Codable, Sendable {
         return runs
     }
 
+    /// Returns everything that changes by itself, as seen in the quiet runs that apply to this survey.
     func churn(for after: LabSurvey, at index: Int) -> Churn {
         quietRuns(for: after, at: index).churn
     }
@@ -104,7 +108,8 @@ package struct SurveyRecord: Codable, Sendable {
 
     /// Whether the recovery changed the lab's set-up, which means its settings, accounts or roles.
     ///
-    /// False if the survey already fails the case.
+    /// If so, the backup jobs and the answers of the services must be tested again. The result is false if the case has
+    /// already failed, because it then needs no more tests.
     package func hasOtherSetUp(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
         let comparison = compare(after, at: 0, by: rules)
@@ -128,24 +133,26 @@ package struct SurveyRecord: Codable, Sendable {
         comparison.differences.contains { $0.isFinal(named: named) }
     }
 
-    /// Whether the recovery changed the owner or the mode of any item.
+    /// Whether the recovery changed the owner or the permissions of any item, such as a file.
     ///
-    /// False if the survey already fails the case.
+    /// If so, the answers of the services must be tested again. The result is false if the case has already failed,
+    /// because it then needs no more tests.
     package func hasOtherPermissions(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
         let comparison = compare(after, at: 0, by: rules)
         guard !alreadyFailsCase(comparison) else { return false }
         let idsAndFacts = after.items.map { ($0.id, $0.facts) }
-        let laterFacts = Dictionary(idsAndFacts) { first, _ in first }
+        let factsAfterRecovery = Dictionary(idsAndFacts) { first, _ in first }
         return before.items.contains { old in
-            guard let facts = laterFacts[old.id] else { return false }
+            guard let facts = factsAfterRecovery[old.id] else { return false }
             return facts["owner"] != old.facts["owner"] || facts["mode"] != old.facts["mode"]
         }
     }
 
-    /// Returns the trials that find out whether a changed file is data.
+    /// Returns an experiment (a trial) for the files that a change has overwritten, to learn whether they hold data.
     ///
-    /// A trial deletes the file. If its service creates it again, the file is not data, and a change may alter it.
+    /// A trial deletes a file and restarts its service. If the service creates the file again, the file is not data,
+    /// and the change may overwrite it.
     package func remakeTrials(by rules: RecoveryRules) -> [RemakeTrial] {
         let isChange = origins != nil
         let followsRestore = restored != nil
@@ -157,9 +164,9 @@ package struct SurveyRecord: Codable, Sendable {
         return RemakeTrial.all(for: differences, in: before)
     }
 
-    /// Records the ids of the files that came back in the ``remakeTrials(by:)``.
+    /// Records the ids of the files that a service creates again after they were deleted.
     ///
-    /// These files no longer count as data, so the cached comparisons are cleared.
+    /// Such files no longer count as data. So the cached comparisons are out of date, and are cleared.
     package mutating func add(remadeFiles: Set<String>) {
         origins?.remadeFiles = remadeFiles
         for index in readings.indices { readings[index].comparison = nil }
@@ -181,12 +188,15 @@ package struct SurveyRecord: Codable, Sendable {
     func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules) -> SurveyComparison {
         if let cached = cachedComparison(at: index) { return cached }
         var comparison = compareUsingQuietRuns(after, at: index, by: rules)
-        // Also report broken replicas, WAL archives and certificates.
+        // The data may be complete, but less safe than before. So also report broken replicas, WAL archives and
+        // certificates.
         comparison.addProtection(from: before, to: after)
         return comparison
     }
 
-    /// Returns the comparison that is kept for a reading; nil if there is none, or if a quiet run was added since.
+    /// Returns the cached comparison of the survey at `index`; nil if there is none, or if it is out of date.
+    ///
+    /// Adding a quiet run makes it out of date, because that run may explain some of the differences.
     private func cachedComparison(at index: Int) -> SurveyComparison? {
         let hasAddedQuietRuns = readings.contains { !$0.quietRuns.isEmpty }
         guard index < readings.count, !hasAddedQuietRuns else { return nil }
@@ -198,11 +208,13 @@ package struct SurveyRecord: Codable, Sendable {
         -> SurveyComparison
     {
         let allRuns = quietRuns(for: after, at: index)
+        // Some quiet runs repeat the section's HTTP requests. `strict` leaves those runs out, and `lenient` uses them.
         let runsWithoutRequests = allRuns.filter { !$0.plan.repeatsRequests }
         let strict = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
         guard allRuns.contains(where: \.plan.repeatsRequests) else { return strict }
         let lenient = compare(after, at: index, by: rules, churn: allRuns.churn)
-        // A run that repeats the section's HTTP requests could hide their damage. So it excuses only a few table cells.
+        // A quiet run that repeats a harmful HTTP request of the section suffers the same damage, and would excuse it.
+        // So `lenient` is accepted only if it excuses no more than a few table cells, such as a counter of visits.
         return strict.explained(by: lenient)
     }
 
@@ -215,7 +227,7 @@ package struct SurveyRecord: Codable, Sendable {
         -> SurveyComparison
     {
         let isLaterSurvey = index > 0
-        // Only a change has origins.
+        // `origins` is set only if the case is an applied change. Then only the data is compared.
         if let origins {
             var kept = KeptData(from: before, to: after, origins: origins, churn: churn)
             if isLaterSurvey { addServicesIfRebooted(by: after, to: &kept, churn: churn) }
@@ -229,7 +241,9 @@ package struct SurveyRecord: Codable, Sendable {
             history: history)
     }
 
-    /// If the lab has rebooted since the change, makes `kept` also check that the services run again.
+    /// Adds the lab's services to the items that `kept` compares, if the lab has rebooted since the change.
+    ///
+    /// A service that ran after the change must run again after the reboot.
     private func addServicesIfRebooted(by laterSurvey: LabSurvey, to kept: inout KeptData, churn: Churn) {
         let afterChange = readings[0].after
         guard afterChange.hasBooted(by: laterSurvey) else { return }
