@@ -17,7 +17,9 @@ package enum Ruling {
         ]
     }
 
-    /// Returns the verdict on a drill's case, an applied change, or a fidelity gate (a test that the lab is like prod).
+    /// Judges the record of a case, and returns the verdict.
+    ///
+    /// The case can be a drill, an applied change, or a test that the lab is still like production.
     package static func verdict(on record: CaseRecord) -> Verdict {
         var verdict = record.draft
         let objectionsOfChecks = objections(to: JudgedCase(record), filling: &verdict)
@@ -33,7 +35,9 @@ package enum Ruling {
         return verdict
     }
 
-    /// Returns the final objections, after allowing for an interrupted run or a busy host.
+    /// Returns the objections that remain when problems of the run itself are considered.
+    ///
+    /// For example, a timeout on a busy host makes the case unproven instead of failed.
     private static func remainingObjections(
         among objections: [Objection], of record: CaseRecord, filling verdict: inout Verdict
     ) -> [Objection] {
@@ -61,9 +65,9 @@ package enum Ruling {
         verdict.reason = record.section.prefix(for: verdict.badNight) + words
     }
 
-    /// Returns an objection to the writes or to crashing services; nil if there is none, or if the case is not a drill.
+    /// Returns a problem that lets a drill stop early: lost writes, for example, or a service that keeps crashing.
     ///
-    /// No later phase and no quiet run can remove such an objection, so the drill can stop early.
+    /// Later phases and quiet runs cannot excuse these problems. The result is always nil if the case is not a drill.
     package static func finalObjection(to record: CaseRecord) -> Objection? {
         guard record.isDrill else { return nil }
         var discardedVerdict = record.draft
@@ -76,9 +80,10 @@ package enum Ruling {
     package static func hasFailedEarly(_ record: CaseRecord) -> Bool {
         guard !record.isDrill else { return false }
         var verdict = record.draft
-        // This call is made only to add the checks `outage` and `ledger` to the copy of the verdict.
+        // This adds the checks of the outage and of the ledger to `verdict.checks`. Its result is not needed.
         _ = ListCheck.objections(to: record, filling: &verdict)
-        return verdict.checks?.allSatisfy(\.holds) == false
+        let checksSoFar = verdict.checks ?? []
+        return checksSoFar.contains { check in !check.holds }
     }
 
     /// Returns the first failure that the data check or the boot check finds in the record so far, or nil.
@@ -99,10 +104,11 @@ package enum Ruling {
         if let change = ChangeCheck(judged) {
             change.fill(&verdict)
             let objections = commonObjections(to: judged, filling: &verdict)
+            // If the case has tried to revert the change and has failed, warn that a revert is not enough.
             return change.namingWayBack(in: objections, of: verdict)
         }
         let objections = commonObjections(to: judged, filling: &verdict)
-        // Only a drill has a fault and a section, which the remaining checks are about.
+        // The last check asks whether the runbook's section has recovered the lab in time. Only a drill runs a section.
         guard judged.record.isDrill else { return objections }
         noteSecondFailure(among: objections, in: &verdict)
         return objections + CourseCheck.objections(to: judged.record)
@@ -120,9 +126,11 @@ package enum Ruling {
         return withheld(objections, of: judged, filling: &verdict)
     }
 
-    /// Adds a note about a second failure, such as lost writes, if the survey decides the result.
+    /// Adds a note about a second failure, such as lost writes, if the main failure is a difference between the
+    /// surveys.
     ///
-    /// Both can occur because a case does not stop at a difference in its survey. A quiet run may still explain it.
+    /// A case continues after it finds a difference, because a quiet run may later show that the difference is
+    /// harmless. So the case can fail a second time.
     private static func noteSecondFailure(among objections: [Objection], in verdict: inout Verdict) {
         guard objections.gravest?.cause == .survey else { return }
         let otherFailure = objections.first { $0.result == .failed && $0.cause != .survey }
@@ -150,10 +158,11 @@ package enum Ruling {
     /// survey could not see comes last.
     private static func ranked(_ objections: [Objection], in judged: JudgedCase) -> [Objection] {
         let isLossCertain = isDataLossCertain(in: judged)
-        /// Returns the place of an objection in the list; a lower number comes earlier.
+        /// Returns the sort position of an objection: 0 is first, and 2 is last.
         func rank(_ objection: Objection) -> Int {
             switch objection.cause {
             case .answers: 0
+            // Data may only seem lost because its server is down. It then gets no priority.
             case .survey: isLossCertain ? 0 : 1
             case .notSeen: 2
             default: 1
@@ -166,8 +175,8 @@ package enum Ruling {
     ///
     /// If a change has left a database server down, the survey cannot read its data, which then only seems to be lost.
     private static func isDataLossCertain(in judged: JudgedCase) -> Bool {
-        let hasChangeFailedACheck = judged.isChange && !judged.record.holds
-        guard hasChangeFailedACheck else { return true }
+        let mayHaveLeftServerDown = judged.isChange && !judged.record.holds
+        guard mayHaveLeftServerDown else { return true }
         let differences = judged.surveys.first?.all.differences ?? []
         let areServersAsBefore = !differences.contains { $0.item.kind == .server }
         let hasFewerRowsOrFiles = differences.contains(where: \.hasShrunk)
@@ -176,7 +185,10 @@ package enum Ruling {
         return (areServersAsBefore && hasFewerRowsOrFiles) || hasLossOutsideServers
     }
 
-    /// Removes the lab's output from the objections and from the verdict, because it could quote a real backup.
+    /// Removes the output of the lab's programs from the objections and from the verdict.
+    ///
+    /// It is used after a real backup was restored into the lab. The output could then contain private data of
+    /// production.
     private static func withheld(_ all: [Objection], of judged: JudgedCase, filling verdict: inout Verdict)
         -> [Objection]
     {
@@ -193,7 +205,9 @@ package enum Ruling {
         return all.map(\.withheld)
     }
 
-    /// Reports each entry of `mayDiffer` that matched nothing, because such an entry could hide a loss later.
+    /// Reports the unused entries of `mayDiffer`, which is the user's list of allowed differences.
+    ///
+    /// An unused entry should be removed, because it could hide a real loss later.
     ///
     /// - Parameter usedEntries: The entries that have allowed a difference in one of the checks.
     private static func nameUnusedDeclarations(
@@ -210,7 +224,8 @@ package enum Ruling {
             }
             return
         }
-        // Do not warn in a bad night, or if some data was not compared. The entry may still be needed in a full, normal run.
+        // Warn only after a normal, complete run. A bad night or an incomplete run may skip the data that an entry
+        // names.
         let isMainCase = verdict.badNight == nil
         guard isMainCase, wasComparedInFull(judged) else { return }
         for entry in unusedEntries {
@@ -226,12 +241,12 @@ package enum Ruling {
         return hasRunToItsEnd && judged.record.surveysData && !judged.hasDifferences
     }
 
-    /// Records after which step the operator started the section over, if that happened exactly once.
+    /// Records the step after which the operator began the section again from step 1.
     ///
-    /// `breaks` lists these steps. The operator starts over only in a bad night, which is a harder variant of a case.
+    /// This happens only in a bad night. If the operator began again several times, nothing is recorded.
     private static func recordStepOfStartingOver(in verdict: inout Verdict, of record: CaseRecord) {
-        let steps = record.section.breaks
-        if steps.count == 1 { verdict.badNight?.afterStep = steps[0] }
+        let stepsBeforeRestarts = record.section.breaks
+        if stepsBeforeRestarts.count == 1 { verdict.badNight?.afterStep = stepsBeforeRestarts[0] }
     }
 }
 
