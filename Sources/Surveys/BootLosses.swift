@@ -16,7 +16,8 @@ package struct BootLosses: Codable, Sendable, Equatable {
         let missing = Self.missingServices(from: running, to: booted)
         let enabledUnits = running.items(.unit).filter { $0.states.contains(.startsAtBoot) }
         let enabledLabels = Set(enabledUnits.map(\.label))
-        // Units and containers come first, because `shouldStart` looks for them in `neverStarted`.
+        // The order matters. Whether a port or a server should start depends on the units and containers, so they come
+        // first.
         for kind in [LabSurvey.Kind.unit, .timer, .container, .workload, .port, .server] {
             for service in missing where service.kind == kind {
                 if shouldStart(service, enabledUnits: enabledLabels) {
@@ -58,11 +59,12 @@ package struct BootLosses: Codable, Sendable, Equatable {
         case .port:
             // A port should open if its unit is enabled.
             let unit = "\(place): unit \(service.about["unit"] ?? "")"
-            // Any container on the machine may own the port, so all of them must start too.
+            // The port may belong to a container. So do not expect it if a container of this machine never starts.
             let hasStoppedContainer = neverStarted.contains { $0.hasPrefix("\(place): container") }
             return enabledUnits.contains(unit) && !hasStoppedContainer
         default:
-            // A server or a workload may need any other service on its machine, so all of them must start.
+            // A server or a workload may depend on any service of its machine. Expect it only if all those services
+            // start.
             let hasStoppedService = neverStarted.contains { $0.hasPrefix("\(place): ") }
             return !hasStoppedService
         }
@@ -73,18 +75,19 @@ package struct BootLosses: Codable, Sendable, Equatable {
         late = Set(late + other.late).sorted()
     }
 
-    /// Whether an item is a late or never started service, or the data of one.
+    /// Whether an item is one of the services that were missing after the boot, or is data of one of them.
     func includes(_ item: LabSurvey.Item) -> Bool {
         let belongsToServiceThatNeverStarts = excuses(item)
         let belongsToLateService = late.contains { label in label == item.label || label == item.server }
         return belongsToServiceThatNeverStarts || belongsToLateService
     }
 
-    /// Whether an item may be missing once its machine has booted.
+    /// Whether an item may be missing after a boot, because its service is not set up to start at boot.
     func excuses(_ item: LabSurvey.Item) -> Bool {
         guard !neverStarted.isEmpty else { return false }
         if neverStarted.contains(item.label) { return true }
-        // The tables of a server that never starts cannot be read, so they may be missing too. Its files must still exist.
+        // If a database server is down, its tables cannot be read and may be missing. But its files must still be on
+        // disk.
         guard !item.hasFileMetadata, let server = item.server else { return false }
         return neverStarted.contains(server)
     }

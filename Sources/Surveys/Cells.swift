@@ -2,9 +2,9 @@
 struct Cells {
     /// The checksum of a NULL cell.
     ///
-    /// In a survey for `drillctl apply`, `rows.py` gives an empty text this checksum too.
+    /// In a survey for `drillctl apply`, a cell with an empty string has this checksum too.
     static let null: UInt32 = 0xD202_EF8D
-    /// The checksum of a whole row that consists of one ``null`` cell.
+    /// The value of `cells[row]` if only one column is selected, and the row's cell in that column is ``null``.
     static let empty = null &* prime
     private static let prime: UInt32 = 0x0100_0193
 
@@ -75,18 +75,18 @@ struct Cells {
 }
 
 extension LabSurvey.Item {
-    /// Returns this table's columns, without the ignored and the absent ones.
+    /// Returns the columns of this table that should be compared.
     ///
-    /// A column is absent if a migration has dropped it or moved it to another table.
+    /// It leaves out the columns in `ignored`, and those that a migration has dropped or moved to another table.
     func columns(comparedDespite ignored: Churn.Changes) -> [String] {
         (columns ?? []).filter { column in
             !ignored.aspects.contains(.column(column)) && !absentColumns.contains(column)
         }
     }
 
-    /// Returns the columns of this table that have lost a value in `later`.
+    /// Returns the columns in which an old value was overwritten or deleted.
     ///
-    /// A dropped column counts too.
+    /// `later` is the same table in a later survey. A dropped column counts too.
     func columns(changedIn later: Self) -> [String] {
         // A large table has no checksums of single cells, so its columns cannot be compared.
         guard later.cells != nil else { return [] }

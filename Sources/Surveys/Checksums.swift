@@ -44,17 +44,17 @@ struct Checksums: Sendable, Hashable {
         return isChance ? 0 : repeats
     }
 
-    /// Whether `repeats` new rows could have the checksums of old rows by pure chance.
+    /// Whether chance can explain that `repeats` of the added rows have the same checksum as an old row.
     ///
-    /// A probability below 1 in 10,000 is too low to be chance.
+    /// The answer is yes if the probability is at least 1 in 10,000.
     private static func canBeChance(_ repeats: Int, amongAdded addedCount: Int, oldCount: Int) -> Bool {
         let possibleChecksums = 0x1p32
-        let expected = Double(oldCount) * Double(addedCount) / possibleChecksums
-        // The probability is at most (expected / 1) * (expected / 2) * … * (expected / repeats). The logarithms of these
-        // factors are added, because their product could overflow.
+        let expectedRepeats = Double(oldCount) * Double(addedCount) / possibleChecksums
+        // If e repeats are expected, the probability of n repeats is at most (e / 1) * (e / 2) * … * (e / n).
+        // That product could overflow, so the loop adds the logarithms of its factors.
         var logOfProbability = 0.0
         for index in 0..<repeats {
-            logOfProbability += log(expected / Double(index + 1))
+            logOfProbability += log(expectedRepeats / Double(index + 1))
         }
         return logOfProbability >= log(0.0001)
     }

@@ -18,15 +18,17 @@ extension Churn {
         var lastingRows: Checksums?
         /// The checksums of the rows that quiet runs have changed or deleted.
         ///
-        /// Each survey adds its own list.
+        /// The set has a separate list for each quiet run. This shows whether the same rows change each time.
         var replacedRows: Set<Checksums>?
-        /// The rows that no quiet run has deleted; nil if all rows have stayed.
+        /// The keys of the rows that have stayed while quiet runs deleted other rows; nil if no row was deleted.
         ///
-        /// For example, `["id"]` maps to the checksums of their ids.
+        /// The dictionary maps the names of the key columns, such as `["id"]`, to the checksums of the values in those
+        /// columns.
         var lastingKeys: [[String]: Checksums]?
-        /// For each column, the rows that quiet runs have updated; nil if no update was found.
+        /// For each column, the rows in which quiet runs have updated that column; nil if no update was found.
         ///
-        /// A row is stored as the checksum of its key. Each survey adds its own list.
+        /// A row is identified by the checksum of its key, such as its id. The set has a separate list for each quiet
+        /// run.
         var updatedKeys: [Column: Set<Checksums>]?
     }
 }
@@ -46,9 +48,9 @@ extension Churn.Changes {
         if let oldLines = old.lines, let newLines = new.lines { learnRows(from: oldLines, to: newLines) }
     }
 
-    /// Records exactly which cells have changed, so that the rest of the table is still compared.
+    /// Records which cells of a table a quiet run has changed, so that only those cells are ignored later.
     ///
-    /// If it finds no updated cell, it records whole rows instead.
+    /// If no updated cell is found, as in a large table, it records the changed rows instead.
     private mutating func narrowToChangedRows(from old: LabSurvey.Item, to new: LabSurvey.Item) {
         guard let oldRows = old.rows, let newRows = new.rows else { return }
         aspects.remove(.rows)
@@ -90,7 +92,7 @@ extension Churn.Changes {
 
     /// Combines the changes of two quiet runs.
     ///
-    /// A row may change if it has changed in either run. It must not disappear if neither run has deleted it.
+    /// A row counts as changing if it has changed in either run. It counts as lasting only if it has stayed in both.
     func adding(_ other: Self) -> Self {
         var sum = self
         sum.aspects.formUnion(other.aspects)

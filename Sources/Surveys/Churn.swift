@@ -3,9 +3,10 @@
 /// These changes are left out of a comparison, but as narrowly as possible. For example, one cell is left out and not
 /// its whole column. If some rows or files come and go, the rows and files that stay are still compared.
 package struct Churn: Codable, Sendable, Equatable {
-    /// The files of a folder that survive while a healthy lab writes to that folder.
+    /// The files that stay in a folder while a healthy lab writes there, as a database does in its data folder.
     ///
-    /// A single file can have a `Motion` too. The name `""` means the folder or the single file itself.
+    /// The sets contain file names. The empty name `""` stands for the item itself, which is the folder or a single
+    /// file.
     struct Motion: Codable, Sendable, Equatable {
         /// The files that were neither deleted nor created again.
         var staying: Set<String>
@@ -22,9 +23,9 @@ package struct Churn: Codable, Sendable, Equatable {
 
     /// The parts of each item that change by themselves, by the item's id.
     private(set) var changes: [String: Changes] = [:]
-    /// The names of the items that survived the quiet runs, by family.
+    /// For each group of items that has lost a member in a quiet run, the names of the members that have stayed.
     ///
-    /// A family is, for example, the files of one folder. It has an entry only if it has lost an item.
+    /// For example, the group is the files of one folder. The key is the group's ``LabSurvey/Item/family``.
     private var lastingNames: [String: Set<String>] = [:]
     /// What the quiet runs did to each file or folder, by its id.
     ///
@@ -62,7 +63,8 @@ package struct Churn: Codable, Sendable, Equatable {
     /// `first` is taken at the start, `running` after the clients have written, and `booted` after the reboot.
     package init(from first: LabSurvey, running: LabSurvey, booted: LabSurvey) {
         let losses = BootLosses(from: running, to: booted)
-        // Put the missing services back. Otherwise later comparisons would ignore their loss.
+        // Add the services that did not start to the last survey. Without them, it would look as if they come and go by
+        // themselves, and no later comparison would report their loss.
         let missingServices = LabSurvey(items: running.items.filter(losses.includes))
         let bootedWithAllServices = LabSurvey(joining: [missingServices, booted])
         self.init(from: first, to: bootedWithAllServices)
@@ -87,7 +89,7 @@ package struct Churn: Codable, Sendable, Equatable {
 
     /// Records what a quiet run has changed in one item.
     ///
-    /// The content of a cache or a backup is never compared, so only its file metadata is used.
+    /// For a cache or a backup, it records only which files were written, because their content is never compared.
     private mutating func learnChanges(of id: String, from old: LabSurvey.Item, to new: LabSurvey.Item) {
         if !old.looksLikeCacheOrBackup {
             let itemChanges = Changes(from: old, to: new)
@@ -109,7 +111,10 @@ package struct Churn: Codable, Sendable, Equatable {
         }
     }
 
-    /// Records what a quiet run did to a file or a folder, if it has written there at all.
+    /// Records which files of a folder stayed while a quiet run wrote to that folder.
+    ///
+    /// A trace is the file system's metadata of the folder, or of a single file. If nothing was written, nothing is
+    /// recorded.
     private mutating func learnMotion(of id: String, from oldTrace: Trace, to newTrace: Trace) {
         let replaced = oldTrace.replaced(by: newTrace)
         let touched = oldTrace.touched(by: newTrace)
@@ -132,9 +137,9 @@ package struct Churn: Codable, Sendable, Equatable {
         boot.add(other.boot)
     }
 
-    /// Makes sure that data from a real backup is compared in full.
+    /// Forgets what the quiet runs have learned about the items that a real backup has filled.
     ///
-    /// The quiet runs have seen only the lab's own data. So they can excuse no difference in the restored data.
+    /// The quiet runs saw only the lab's test data. So a difference in the restored data must not be ignored.
     package mutating func forget(_ restored: RestoredData) {
         for id in restored.ids { changes[id] = nil }
         // A restored file must not disappear, even if other files in its folder come and go.
@@ -148,7 +153,7 @@ package struct Churn: Codable, Sendable, Equatable {
     /// Everything inside a folder that comes and goes counts too.
     func isPassing(_ item: LabSurvey.Item) -> Bool {
         guard !lastingNames.isEmpty else { return false }
-        // If quiet runs have lost files of a folder, only the files that stayed there are permanent.
+        // A folder is in `lastingNames` if files vanished from it in a quiet run. Only its listed files are permanent.
         if let namesThatStayed = lastingNames[item.family], !namesThatStayed.contains(item.name) {
             return true
         }

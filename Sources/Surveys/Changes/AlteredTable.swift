@@ -53,9 +53,10 @@ struct AlteredTable: Sendable {
     var isOnlyCounted: Bool {
         guard (old.count ?? 0) > 0, new.count != nil, old.columns != new.columns else { return false }
         let areCellsUnknown = old.cells == nil || new.cells == nil
-        // `about["rows"]` is set if the survey could still compute the row checksums as they were before the change.
-        let hasOldRowChecksums = new.about["rows"] != nil
-        return areCellsUnknown && !hasOldRowChecksums
+        // For some large tables, the later survey computes checksums that can be compared with the old ones.
+        // It then sets `about["rows"]`.
+        let hasComparableChecksums = new.about["rows"] != nil
+        return areCellsUnknown && !hasComparableChecksums
     }
 
     /// Decides whether a column was renamed, moved to another table, or dropped.
@@ -89,6 +90,7 @@ struct AlteredTable: Sendable {
             // The table is too large for the survey to record each cell, so compare whole rows.
             return oldIndex == newIndex && areAllRowsUnchanged
         }
+        // An empty column has no values to compare, so only its position can show a rename.
         if oldValues.values.isEmpty { return oldIndex == newIndex && positionShowsRename(at: newIndex) }
         let keptCount = oldValues.shared(with: newValues).values.count
         let hasKeptMostValues = 2 * keptCount > oldValues.values.count
@@ -98,12 +100,12 @@ struct AlteredTable: Sendable {
     /// Whether the checksums of the rows are known, and are the same before and after the change.
     private var areAllRowsUnchanged: Bool { old.rows != nil && old.rows == new.rows }
 
-    /// Whether the position of the added column at `index` shows that it is a renamed one.
+    /// Whether the new column at `index` must be a renamed column, because an old column comes after it.
     ///
-    /// It does if an old column follows, as in `(fax, id)` to `(email, id)`. In `(id, fax)` to `(id, email)`, the change may
-    /// have dropped `fax` and appended `email`.
+    /// A database adds new columns at the end. So if `(fax, id)` becomes `(email, id)`, then `fax` was renamed. If
+    /// `(id, fax)` becomes `(id, email)`, then `fax` may have been dropped.
     private func positionShowsRename(at index: Int) -> Bool {
-        // With column ids, the position is not needed: a renamed column keeps its id.
+        // Use the position only if the database has no column ids. With ids, the caller has already found each rename.
         guard old.columnIDs == nil, let oldColumns = old.columns, let newColumns = new.columns else {
             return false
         }

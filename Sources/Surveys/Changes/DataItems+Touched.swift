@@ -43,7 +43,7 @@ private struct ReachOfChange {
     /// Returns the ids of the database servers with a server-wide change, such as a new role.
     private static func idsOfServers(changedAsAWholeBy items: [Item]) -> Set<String> {
         let itemsOutsideDatabases = items.filter { $0.parentID == nil && $0.kind != .database }
-        // An item without a `server` may be a server itself.
+        // A role names its server in `server`. If the changed item is the server itself, use its own id.
         return Set(itemsOutsideDatabases.map { $0.server ?? $0.id })
     }
 

@@ -8,7 +8,7 @@ struct DesertedPlace {
     /// The data files that were in this place before the change.
     let files: [LabFile]
 
-    /// Returns all places that a change has deserted, sorted by their ids.
+    /// Returns the volumes, claims and data folders that are no longer used after a change, sorted by their ids.
     static func all(of data: DataItems, from before: LabSurvey, to after: LabSurvey, origins: Origins)
         -> [Self]
     {
@@ -57,8 +57,10 @@ private struct Search {
             let root = files[0].root
             guard [.volume, .folder].contains(root.kind) else { continue }
             guard later[root.id] == nil, !after.mayLack(root, unlike: before) else { continue }
-            // A survey reads only the volumes that a container mounts, so a missing volume may still exist.
-            let change: ItemChange = root.isExtra ? .gone : .leftBehind("is gone, or no container mounts it")
+            // A missing plain folder is really gone. A missing volume may still exist, because a survey reads only the
+            // volumes that a container mounts.
+            let change: ItemChange =
+                root.isOutsideDataFolders ? .gone : .leftBehind("is gone, or no container mounts it")
             places.append(DesertedPlace(item: root, change: change, files: files))
         }
         return places
@@ -73,7 +75,7 @@ private struct Search {
         return Array(placesByID.values)
     }
 
-    /// Returns the claim as a deserted place if it is gone or no longer mounted.
+    /// Returns a result if a Kubernetes claim with data is gone or no longer mounted; otherwise nil.
     private func desertedPlace(ofClaim claim: Item) -> DesertedPlace? {
         let files = data.files.filter { $0.claim == claim.name }
         let isUnread = claim.doubt != nil
@@ -114,7 +116,9 @@ private struct Search {
         return presentFolders.contains(label) ? oldFolders[label] : nil
     }
 
-    /// Whether the folder is new, and Ansible has installed no file in it.
+    /// Whether the change has created this folder for data.
+    ///
+    /// A new folder in which Ansible has installed a file is taken for a folder of settings or programs.
     private func isNewDataFolder(_ path: String, on machine: String) -> Bool {
         let label = "\(machine): folder \(path)"
         guard oldFolders[label] == nil, presentFolders.contains(label) else { return false }

@@ -1,14 +1,15 @@
 import Basics
 
 extension [Effect] {
-    /// The most `--may-differ` entries for overwritten values that are listed without shortening.
+    /// If overwritten values need more `--may-differ` entries than this, the entries are merged into wider ones.
     private static let mostPlainEntries = 3
     /// If at least this many tables have the same prefix, such as `ir_`, one `--may-differ` entry covers them all.
     private static let fewestSimilarTables = 3
 
     /// The arguments for `--may-differ` that allow all these losses.
     ///
-    /// Many entries for overwritten values are joined into a few wider ones. These never allow a row to be deleted.
+    /// If many columns were overwritten, one entry covers all values of a table. That entry does not allow deleted
+    /// rows.
     package var entries: [String] {
         let rewrites = filter(\.isRewrite)
         guard rewrites.flatMap(\.entries).count > Self.mostPlainEntries else {

@@ -27,16 +27,19 @@ extension Effect {
     ///
     /// - Parameter installed: The paths that Ansible tasks have installed.
     private func hasSafeName(installed: Set<String>) -> Bool {
-        let hasDatabaseName = item.about["database"] != nil
-        return Self.kindsWithSafeNames.contains(item.kind) || installed.contains(item.name) || hasDatabaseName
+        let isDatabaseOfServer = item.about["database"] != nil
+        return Self.kindsWithSafeNames.contains(item.kind) || installed.contains(item.name)
+            || isDatabaseOfServer
     }
 
     /// A copy of this effect without any text that could show a user's path or value.
     private var withoutPrivateDetails: Effect {
         var safe = self
-        // Remove the database name in parentheses. For SQLite it is a file name, which may be private.
+        // Shorten `table notes (anna.db)` to `table notes`. An SQLite database is named after its file, which may be
+        // private.
         if item.server == nil { safe.what = what.replacing(/(?s) \(.*/, with: "") }
-        // These details may quote a path, so a general word such as "changed" replaces them.
+        // The detail may contain a private path, as in `moved to /home/anna`. Replace it with a general word, such as
+        // `changed`.
         if kind == .notSeen || item.kind.isInFolder || detail.contains(/\/|moved to/) {
             safe.detail = kind.verb
         }

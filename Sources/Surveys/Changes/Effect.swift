@@ -52,8 +52,8 @@ package struct Effect: Sendable {
 
     /// Returns a few words that say what kind of harm the differences are.
     private static func headline(for differences: [SurveyComparison.ItemFinding]) -> String {
-        let areOfProtections = differences.allSatisfy { $0.lapse != nil }
-        if areOfProtections { return "the data is less safe than before" }
+        let areAllBrokenSafeguards = differences.allSatisfy { $0.lapse != nil }
+        if areAllBrokenSafeguards { return "the data is less safe than before" }
         if differences.allSatisfy(\.isOnlyRewritten) { return "values are overwritten, but no row is gone" }
         let areOfServices = differences.allSatisfy { $0.item.kind.starts || $0.item.kind == .firewall }
         return areOfServices ? "a service is missing" : "data is lost"
@@ -100,7 +100,9 @@ package struct Effect: Sendable {
         return "\(item.place): folder \(item.name[..<lastSlash])"
     }
 
-    /// Returns one effect for a finding, or two for a table that has both lost rows and overwritten values.
+    /// Turns one finding of a survey comparison into effects.
+    ///
+    /// There is usually one effect. A table with deleted rows and also overwritten rows gets two: one for each problem.
     private static func effects(_ kind: Kind, of finding: SurveyComparison.ItemFinding) -> [Effect] {
         guard let rewrite = finding.rewrite, finding.isOfRecords, let rowCount = finding.item.count else {
             return [Effect(kind, of: finding)]
@@ -113,7 +115,8 @@ package struct Effect: Sendable {
             let loss = ItemChange.fewer(had: rowCount, has: rowCount - rewrite.missingRows)
             return [Effect(kind, of: .init(item: finding.item, changes: [loss])), overwrittenValues]
         }
-        // If the table has shrunk, report the whole finding, so that the loss of rows is not hidden.
+        // The row count can still be lower than before. Then report the original finding, which mentions the missing
+        // rows.
         return finding.hasShrunk ? [Effect(kind, of: finding)] : [overwrittenValues]
     }
 
@@ -123,7 +126,9 @@ package struct Effect: Sendable {
         if let doubt = finding.doubt { details.append(doubt.words) }
         self.init(kind, finding.item, details.distinct.prefix(3).joined(separator: ", "))
         entries = Self.entries(allowing: finding)
-        // For a dropped column, show the column's label, such as `db: column users.fax`. `entries[0]` is that label.
+        // A dropped column is shown under its own label, such as `db: column users.fax`, and not under its table's
+        // label.
+        // Its `--may-differ` entry is exactly that label.
         if case .lostColumn = finding.changes.first { what = entries[0] }
     }
 
@@ -134,7 +139,8 @@ package struct Effect: Sendable {
         let item = finding.item
         // A finding without changes means that the item could not be compared.
         guard !finding.changes.isEmpty else {
-            // A large table's rows were counted, but its values were not compared. So the entry names only the values.
+            // In a large table, the rows were counted and only the values were not compared. So allow only the values
+            // to differ, and not the number of rows.
             let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
             return [isLargeTable ? item.label(of: .values) : item.label]
         }
@@ -146,7 +152,9 @@ package struct Effect: Sendable {
     /// If possible, they name only a part of the item, such as one column.
     private static func entries(allowing change: ItemChange, of item: LabSurvey.Item) -> [String] {
         switch change {
+        // Values were overwritten in known columns, so each of those columns gets an entry.
         case .otherRows(_, _, let columns) where !columns.isEmpty: columns.map { item.label(of: .column($0)) }
+        // One column, field or safeguard is affected, so the entry names only that.
         case .lostColumn, .lostPart, .otherPart, .unprotected: [item.label(of: change.aspect)]
         default: [item.label]
         }

@@ -101,5 +101,6 @@ extension LabSurvey.Item {
     /// The short service name of this unit or container, such as `redis` for `redis@cache.service`.
     fileprivate var serviceStem: String { about["project"] ?? Self.stem(of: name[...]) }
 
+    /// Returns a name up to its first `@` or `.`, such as `redis` for `redis@cache.service`.
     fileprivate static func stem(of name: Substring) -> String { String(name.prefix { !"@.".contains($0) }) }
 }

@@ -28,7 +28,7 @@ package struct HarmlessEffects {
         later = last.itemsByID
     }
 
-    /// All effects, with a separate one for each file.
+    /// All harmless effects, before the effects on the files of one folder are joined for the report.
     package var each: [Effect] {
         let onTables = kept.tables.flatMap(effects)
         let onOldItems = first.items.filter(isListed).compactMap(effect)
@@ -177,9 +177,10 @@ package struct HarmlessEffects {
         return Effect(.changed, old, "moved to \(otherMachine)\(Self.destination(of: old, movedTo: new))")
     }
 
-    /// Whether an item has stayed in place, although its id has changed.
+    /// Whether an item has a new id, but has not really moved.
     ///
-    /// For example, renaming a database changes the ids of its tables. A file with the same absolute path has also stayed.
+    /// An id includes the item's parent. So a table gets a new id when its database is renamed. A file gets a new id
+    /// when a container begins to mount its folder.
     private func onlySeemsMoved(_ old: Item, to new: Item) -> Bool {
         guard old.label == new.label else { return false }
         guard let oldParentID = old.parentID else { return true }
@@ -206,10 +207,10 @@ package struct HarmlessEffects {
     private var additions: [Effect] {
         let newItems = itemsAddedByTheChange
         let movedIDs = Set(kept.moves.values.map(\.id))
-        // An old folder can look new. For example, a survey skips /etc/nginx until the change adds a file there.
-        // So the report lists the new files, and not the folder.
-        let filesInTopFolders = newItems.filter { $0.kind.isInFolder && $0.isExtra }
-        let possiblyOldFolders = Set(filesInTopFolders.compactMap(\.parentID))
+        // A folder that is new in the survey may have existed before. For example, the survey skips /etc/nginx until
+        // the change adds a file there. For these folders, list the new files instead of the folder.
+        let filesOutsideData = newItems.filter { $0.kind.isInFolder && $0.isOutsideDataFolders }
+        let possiblyOldFolders = Set(filesOutsideData.compactMap(\.parentID))
         let newIDs = Set(newItems.map(\.id)).subtracting(possiblyOldFolders)
         let outermost = newItems.filter { item in
             newIDs.contains(item.id) && !movedIDs.contains(item.id)
@@ -229,9 +230,10 @@ package struct HarmlessEffects {
         }
     }
 
-    /// Whether a new secret or file is test data, written by the lab's clients.
+    /// Whether a new secret or file was written by the lab's test clients, and not by the change.
     ///
-    /// Test data has other names in each sandbox, so it is recognized by its folder.
+    /// The clients choose different names in each sandbox. So an item counts as theirs if its folder also grew in a
+    /// quiet run.
     ///
     /// - Parameter grownFolders: The folders that gained items in a quiet run.
     private static func isTestData(_ item: Item, in grownFolders: Set<String>) -> Bool {
@@ -246,7 +248,7 @@ package struct HarmlessEffects {
     /// The files of a folder are counted among `newItems`. The text is empty if the size is not known.
     private static func size(of item: Item, among newItems: [Item]) -> String {
         if let count = item.count { return count.counting(item.kind.member) }
-        guard item.kind == .folder, !item.isWhole else { return "" }
+        guard item.kind == .folder, !item.isRewrittenByProgram else { return "" }
         let fileCount = newItems.count { other in
             other.kind != .folder && other.place == item.place && other.name.isAt(item.name)
         }
@@ -260,9 +262,10 @@ extension LabSurvey.Item {
 }
 
 extension String {
-    /// This item id, with its path cut to at most two folders; nil if the id does not contain ` in `.
+    /// For an item's id, the same id with only the first two folders of its path; nil if the item has no parent.
     ///
-    /// For example, `vault: secret kv/app/a/7 in mount kv/` becomes `vault: secret kv/app in mount kv/`.
+    /// For example, `secret kv/app/a/7 in mount kv/` becomes `secret kv/app in mount kv/`. Items that lie near each
+    /// other get the same result.
     fileprivate var neighbourhood: String? {
         guard let endOfPath = firstRange(of: " in ")?.lowerBound else { return nil }
         let folders = self[..<endOfPath].split(separator: "/").dropLast()

@@ -46,17 +46,18 @@ struct ItemEdit {
         settings.rows = nil
         settings.position = nil
         settings.facts = old.facts.filter { name, _ in content.facts[name] == nil }
-        // The fields of a Kubernetes Secret may be settings as well as data, so they are not removed.
+        // Keep all fields of a Kubernetes Secret, because some may be settings. From other items, remove the fields
+        // with data.
         if !old.isKubernetesSecret {
             settings.parts = old.parts.filter { name, _ in content.parts[name] == nil }
         }
         return settings
     }
 
-    /// The differences that the report leaves out.
+    /// The differences of this item that the report does not mention.
     ///
-    /// It leaves out anything that also changes in a quiet run, and the single lines of a file. It also leaves out that
-    /// a unit has exited by itself.
+    /// These are the changes that also happen in a quiet run, and changes to single lines of a file. If a unit has
+    /// exited by itself, the report also does not say that it has stopped.
     private var ignoredChanges: Churn.Changes {
         var ignored = churn.changes[old.id] ?? Churn.Changes()
         ignored.aspects.insert(.lines)
@@ -72,13 +73,16 @@ struct ItemEdit {
         return columns.map { "column \($0)" }
     }
 
+    /// Whether the report mentions a change in one part of the item, such as `trigger audit`.
     private func isShown(part: String, hiding hidden: [String]) -> Bool {
-        !part.hasPrefix("the entries of ") && !part.hasPrefix("the definition of ") && !hidden.contains(part)
+        // The survey records some parts twice, for example as `column fax` and as `the definition of column fax`.
+        let repeatsOtherPart = part.hasPrefix("the entries of ") || part.hasPrefix("the definition of ")
+        return !repeatsOtherPart && !hidden.contains(part)
     }
 
     /// Returns a short phrase for one difference, such as `edited` or `trigger audit changed`.
     ///
-    /// Returns nil if the difference is in a hidden part, such as a dropped column.
+    /// `hidden` names the things that the report lists elsewhere, such as `column fax`. For those, the result is nil.
     private func phrase(for change: ItemChange, hiding hidden: [String]) -> String? {
         switch change {
         case .otherFact("content", _, _), .otherFact("size", _, _), .otherRows, .fewer, .repeated: "edited"
@@ -88,7 +92,7 @@ struct ItemEdit {
         }
     }
 
-    /// Returns a phrase for each part that the item has gained, such as `trigger audit added`.
+    /// Returns a phrase for each new trigger, index, field or similar part of the item, such as `trigger audit added`.
     ///
     /// - Parameter hidden: The names of the parts that get no phrase.
     private func addedParts(hiding hidden: [String]) -> [String] {
@@ -100,9 +104,9 @@ struct ItemEdit {
         return shownNames.sorted().map { "\($0) added" }
     }
 
-    /// Whether Kubernetes often fills in this field of an object by itself.
+    /// Whether Kubernetes usually chooses the value of this field itself, as it does for a Service's IP address.
     ///
-    /// The survey before a change leaves such a value out, but the survey after it does not. So the field only looks new.
+    /// Only the survey after a change records these fields. So they look new, although the change has not added them.
     private static func isFilledInByKubernetes(_ field: String) -> Bool {
         field.contains(/^(spec\.clusterIP|the node port|its caBundle)/)
     }
@@ -144,7 +148,9 @@ struct ItemEdit {
         return filledCells
     }
 
-    /// The number of new lines in a data file; nil unless the file has gained lines and lost none.
+    /// The number of lines that the change has added to a data file.
+    ///
+    /// It is nil if no line was added, or if a line was lost. It is also nil if the file changes in a quiet run.
     private var addedLineCount: Int? {
         guard let oldLines = old.lines, let newLines = new.lines, isData, churn.changes[old.id] == nil else {
             return nil

@@ -87,7 +87,7 @@ package struct KeptData: Sendable {
         for var item in changed.items where kinds.contains(item.kind) {
             // Skip a service that fails to start at boot even without the change.
             guard !churn.boot.late.contains(item.label) else { continue }
-            // A unit that the change has stopped, but not disabled, must run again after the reboot.
+            // If the change has stopped a unit but left it enabled, expect the unit to run again after the reboot.
             let isStoppedButEnabled = item.states == [.startsAtBoot]
             if isStoppedButEnabled, unitsMeantToRun.contains(item.id) { item.states.append(.runs) }
             before.items.append(item)
@@ -146,9 +146,10 @@ package struct KeptData: Sendable {
         return oldLines.count(missingFrom: newLines) == 0
     }
 
-    /// Selects the old fields of a secret to check for loss.
+    /// Returns the fields of the old secret that the comparison must check, as a map from field name to digest.
     ///
-    /// The result maps their names to their digests.
+    /// For a Kubernetes Secret, these are the fields that have lost a generated value, such as a password. For a secret
+    /// in Vault, these are all fields except the renamed ones.
     private static func fieldsToCompare(ofSecret old: Item, with new: Item, origins: Origins)
         -> [String: String]
     {
@@ -198,7 +199,8 @@ package struct KeptData: Sendable {
     private mutating func addForComparingRows(_ table: AlteredTable) {
         var old = table.old
         var new = table.new
-        // A newly partitioned table has no row count, because the survey counts its partitions instead.
+        // If the change has split the table into partitions, the table itself has no row count any more.
+        // Its rows then cannot be compared.
         let hasLostRowCount = (old.count ?? 0) > 0 && new.count == nil
         if table.isOnlyCounted || hasLostRowCount {
             findings.append(.init(item: old, doubt: .onlyCounted))
@@ -206,7 +208,7 @@ package struct KeptData: Sendable {
         }
         // A Git server such as Gitea updates commit ids in its tables after a push. Those rows are not compared.
         old.emptyRows(thatFollow: commits, in: new)
-        // The comparison skips these columns. A moved column is no loss, and a dropped column gets its own finding.
+        // Do not compare moved or dropped columns. A moved column is no loss, and a dropped column is reported below.
         old.absentColumns = Set(table.dropped + table.moved.keys)
         for column in table.dropped {
             report(.lostColumn(column, values: old.values(of: column)?.values.count), of: old)

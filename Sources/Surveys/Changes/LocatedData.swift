@@ -47,7 +47,7 @@ struct LocatedData {
     private mutating func reportIfMostlyLost(_ place: DesertedPlace, contents: [Item]) {
         let missingRoots = place.files.map(\.root).filter { later[$0.id] == nil }
         if isMostlyKept(contents) {
-            // Any item that did not move is reported later, by `SurveyComparison`.
+            // Do not report the place itself. `SurveyComparison` later reports each item that was left behind in it.
             treatAsPresent(missingRoots)
         } else {
             findings.append(.init(item: place.item, changes: [place.change]))
@@ -59,8 +59,9 @@ struct LocatedData {
     private mutating func treatAsPresent(_ missingRoots: [Item]) {
         for root in missingRoots {
             let hasMovedItself = moves.newItemsByOldID[root.id] != nil
-            // If the survey lists no single files for a folder, only the folder itself can show their loss.
-            if !hasMovedItself, !root.hasOwnContent { later[root.id] = root }
+            // Some folders are surveyed as one item, without their files. Leave those missing, or their loss would go
+            // unnoticed.
+            if !hasMovedItself, !root.isSurveyedAsOneItem { later[root.id] = root }
         }
     }
 
@@ -90,7 +91,11 @@ struct LocatedData {
 
 extension LabSurvey.Item {
     /// Whether the survey records this folder as one item, and does not list the files in it.
-    fileprivate var hasOwnContent: Bool { count != nil || (isWhole && server == nil) }
+    fileprivate var isSurveyedAsOneItem: Bool {
+        let areFilesOnlyCounted = count != nil
+        // The data folder of a known database server does not count, because the survey lists its tables.
+        return areFilesOnlyCounted || (isRewrittenByProgram && server == nil)
+    }
 
     /// Returns a copy that has the name and the location of the old item, and therefore the same id.
     fileprivate func named(like old: Self) -> Self {

@@ -46,7 +46,8 @@ struct MovedColumn {
         guard let oldKeys = Cells(alwaysFilledColumns, of: old),
             let newKeys = Cells(alwaysFilledColumns, of: new)
         else { return nil }
-        // `pair` hands out the last duplicate row first. Reversing the old rows keeps duplicates in their order.
+        // Among equal rows, `pair` takes the last new row first. Pass the old rows in reverse too, so that first pairs
+        // with first.
         return oldKeys.pair(oldKeys.rows.reversed(), with: Array(newKeys.rows), of: newKeys)
     }
 
@@ -68,6 +69,7 @@ struct MovedColumn {
         return joins(with: other).contains { join in findsEachValue(in: candidate, through: join) }
     }
 
+    /// Whether each value of the dropped column appears somewhere in the column `candidate`.
     private func hasAllValues(_ candidate: Cells) -> Bool {
         Set(valuesByRow.values).isSubset(of: candidate.rows.map { candidate[$0] })
     }

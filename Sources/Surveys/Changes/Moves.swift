@@ -29,7 +29,7 @@ struct Moves {
         }
         func content(of file: Item) -> [String?]? { file.facts["content"].map { digest in [digest] } }
 
-        // A file gets a new id when a container begins to mount its folder. Its path still finds it.
+        // Try the path first. A file keeps its path, but gets a new id, when a container begins to mount its folder.
         pairFiles(missing, with: new, by: absolutePath)
         pairFiles(missing, with: new, by: contentAndName)
         pairFiles(missing, with: new, by: content)
@@ -94,7 +94,7 @@ struct Moves {
 
     /// Returns the share of the old item's content that the new item has, from 0 to 1.
     private static func share(of old: Item, in new: Item) -> Double {
-        // The server gives each column an id, which stays when the table is renamed within its database.
+        // A renamed table keeps the ids of its columns. So in one database, a shared column id means the same table.
         if old.parentID == new.parentID, let columnIDs = old.columnIDs {
             let isRenamedTable = new.columnIDs?.contains(where: columnIDs.contains) == true
             if isRenamedTable { return 1 }
@@ -104,7 +104,7 @@ struct Moves {
         // An item without a count, such as a secret, is compared as a whole.
         guard let oldCount = old.count else { return hasSameContent(old, new) ? 1 : 0 }
         if let share = shareOfRows(of: old, in: new) { return share }
-        // There are no rows to compare, so the name, the columns and the count decide.
+        // The rows cannot be compared. Accept an item that has the same name or columns, and at least as many rows.
         let isLargeEnough = (new.count ?? 0) >= oldCount
         return hasSameNameOrColumns(old, new) && isLargeEnough ? 1 : 0
     }
@@ -143,8 +143,12 @@ struct Moves {
 
     /// Whether `new` has all the content of `old`, for items without rows, such as secrets.
     private static func hasSameContent(_ old: Item, _ new: Item) -> Bool {
-        // A whole item, such as a database's data folder, has one digest for all its content.
-        if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
+        // A file or folder that a program rewrites, such as a database's data folder, has one digest for all its
+        // content.
+        if old.isRewrittenByProgram {
+            guard let oldDigest = old.about["digest"] else { return false }
+            return oldDigest == new.about["digest"]
+        }
         if old.isKubernetesSecret { return old.plainWords.isSubset(of: new.plainWords) }
         let digestsOfFields = Set(old.onlyContent.parts.values)
         return !digestsOfFields.isEmpty && digestsOfFields.isSubset(of: new.parts.values)

@@ -4,9 +4,9 @@ package struct Origins: Codable, Sendable {
     package var installed: Set<String> = []
     /// The paths that Ansible tasks have installed during the change, and that are not in ``installed``.
     package var newlyInstalled: Set<String> = []
-    /// The digests of the files and Secret words, such as tokens, that are also in a repository.
+    /// The digests of the files and of the values in Secrets that a Git repository also contained before the change.
     ///
-    /// They are taken before the change. Such content is not data, because it can be deployed again.
+    /// They do not count as data, because they can be deployed again from the repository.
     package var inRepository: Set<String> = []
     /// The folders of the built-in cluster's own programs, such as `/opt/gitops`, which contain none of the user's data.
     package var ofTheBase: [String] = []
@@ -26,13 +26,13 @@ package struct Origins: Codable, Sendable {
         return later
     }
 
-    /// Whether a file is a setting, which a repository or a program can create again.
+    /// Whether a file is a setting and not data, which means that a repository or a program can create it again.
     ///
-    /// A data file stays data if the change overwrites it. That is why ``newlyInstalled`` is ignored.
+    /// It ignores ``newlyInstalled``, so that a data file stays data if the change overwrites it.
     func isSetting(_ file: LabFile) -> Bool {
         // A Git repository is a setting if Ansible has cloned it. Its file HEAD is then in `installed`.
         guard file.item.kind != .repository else { return installed.contains("\(file.path)/HEAD") }
-        let isOrdinaryFile = file.item.kind == .file && !file.item.isWhole
+        let isOrdinaryFile = file.item.kind == .file && !file.item.isRewrittenByProgram
         guard isOrdinaryFile else { return false }
         let isCopyOfProgramFile = file.item.isCopy == true
         let isRemadeByService = remadeFiles?.contains(file.item.id) == true

@@ -16,9 +16,10 @@ extension LabSurvey {
 }
 
 extension LabSurvey.Item {
-    /// Empties each row in which a push has replaced one commit id with another.
+    /// Hides from the comparison the rows that a Git server has updated after a push.
     ///
-    /// The row is then not reported as overwritten, because an empty cell may get any value.
+    /// In such a row, one commit id was replaced by another, as in Gitea's table of branches. This function sets the
+    /// row's old cells to NULL, except for its id. The comparison allows any new value in a cell that was NULL.
     ///
     /// - Parameters:
     ///   - commits: The checksums of all commits in the pushed repositories.

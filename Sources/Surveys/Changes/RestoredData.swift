@@ -1,12 +1,14 @@
-/// The data that a backup has put into the lab before a change is applied.
+/// The data that was restored from a real backup into the lab, before a change is applied.
 ///
-/// Quiet runs show which data changes by itself. They ran without this data, so their results do not apply to it.
+/// A comparison normally ignores data that also changes in a quiet run. It must not ignore this data, because the quiet
+/// runs never had it.
 package struct RestoredData: Codable, Sendable {
     /// The ids of the items in which most rows came from the restore.
     let ids: Set<String>
-    /// The names of the items that the restore has added, by their ``LabSurvey/Item/family``, such as their folder.
+    /// The names of the items that the restore has added, in groups such as the files of one folder.
     ///
-    /// Only families with more than ``MaskLimit/few`` added items are listed.
+    /// The key is the group's ``LabSurvey/Item/family``. A group with 20 items or fewer (``MaskLimit/few``) is left
+    /// out.
     let names: [String: Set<String>]
 
     /// Compares the lab as it was built with the lab after a backup was restored into it.
@@ -17,7 +19,9 @@ package struct RestoredData: Codable, Sendable {
         names = Self.namesInLargeFamilies(of: restored.items.filter { earlier[$0.id] == nil })
     }
 
-    /// Whether the new rows number more than half of the item's rows, and more than ``MaskLimit/few``.
+    /// Whether most rows of an item came from the restore.
+    ///
+    /// More than half of its rows must be new. There must also be more than 20 new rows (``MaskLimit/few``).
     ///
     /// - Parameter old: The item before the restore; nil if it did not exist.
     private static func hasMostlyNewRows(_ item: LabSurvey.Item, since old: LabSurvey.Item?) -> Bool {

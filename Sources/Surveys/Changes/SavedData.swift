@@ -14,7 +14,7 @@ package struct SavedData: Codable, Sendable {
         package var longestPause: Double?
         /// The reason why ``longestPause`` is not known.
         package var unreadSchedule: String?
-        /// The labels of the volumes and data folders that the job has looked into, as `ls` does.
+        /// The labels of the volumes and data folders whose file names the job has listed, for example with `find`.
         package var visitedParts: [String]?
         /// The end of the job's output, if the job has failed.
         package var failure: String?
@@ -35,7 +35,7 @@ package struct SavedData: Codable, Sendable {
     /// One database, volume or data folder, and the jobs that save it.
     package struct Part: Codable, Sendable {
         package let label: String
-        /// The ids of the jobs that save this part, and of the jobs that copy those backups elsewhere.
+        /// The ids of the jobs that back up this data, and of the jobs that copy those backups elsewhere.
         package var jobs: [String] = []
         /// The ids of the files that a job has saved; for a large folder, only a sample.
         ///
@@ -49,14 +49,14 @@ package struct SavedData: Codable, Sendable {
         ///
         /// The lab watches which files are read. But a database server may send its data from memory, and read no file.
         package var isWatched = true
-        /// The id of the job that probably saves this part, if no job was seen to save it.
+        /// The id of the job that probably backs up this database; set only if no job was seen to save it.
         ///
-        /// The guess is the job that has read the most files of the database server. This finds an incremental backup,
-        /// which reads only some files.
+        /// An incremental backup reads only a few files, so it does not look like a backup. The guess is the job that
+        /// has read the most files of the database server.
         package var likelyJob: String?
         /// The ids of the ``jobs`` that read the data itself, and not just a backup of it.
         package var savers: [String]?
-        /// The longest time in which none of the ``savers`` starts, in seconds.
+        /// The longest time between two backups of this data, in seconds, counting the starts of all ``savers``.
         package var longestPause: Double?
         /// Whether a job sends a backup of this data away from the machine that has the data.
         package var isElsewhere = false

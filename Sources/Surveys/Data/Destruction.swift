@@ -1,4 +1,6 @@
-/// The data that the fault of one case has destroyed, and the untested data of the affected services.
+/// The data that the fault of one case has destroyed.
+///
+/// It also lists other data of the same services that no drill ever destroys. The restore of that data is untested.
 package struct Destruction: Sendable {
     /// The files of `part` that no drill destroys, so that their restore is never tested.
     private struct UntestedFiles {
@@ -50,7 +52,8 @@ package struct Destruction: Sendable {
     private static func lostFiles(of part: LabData.Part, fault: Targets, destroyedIDs: Set<String>)
         -> [LabFile]?
     {
-        // A database named by the fault counts as lost. Its files cannot show that, as all databases of a server share them.
+        // If the fault names this data, all its files count as lost. The survey cannot show this for a dropped
+        // database, because all databases of a server share their files.
         if fault.names(part) { return part.files }
         let files = part.files.filter { destroyedIDs.contains($0.item.id) }
         return files.isEmpty ? nil : files
@@ -59,8 +62,9 @@ package struct Destruction: Sendable {
     /// Adds a damaged database, volume or data folder to ``whole`` or to ``partial``.
     private mutating func record(_ part: LabData.Part, lostFiles: [LabFile], idsAllowedToDiffer: Set<String>)
     {
-        // A part that may differ after the recovery is not proven to be fully restored. So it counts as partial.
-        let isAllowedToDiffer = !idsAllowedToDiffer.isDisjoint(with: [part.label] + part.files.map(\.item.id))
+        // If the user allows this data to differ, the drill does not prove a full restore. So list it under `partial`.
+        let ownIDs = [part.label] + part.files.map(\.item.id)
+        let isAllowedToDiffer = !idsAllowedToDiffer.isDisjoint(with: ownIDs)
         if lostFiles.count == part.files.count, !isAllowedToDiffer {
             whole.append(part.label)
         } else {
@@ -80,10 +84,11 @@ package struct Destruction: Sendable {
 
     /// Returns the paths of the backup files, by their machines.
     ///
-    /// After the backup has run, each file outside the data folders is taken for a backup.
+    /// They come from the survey taken just after the backup. Each of its files outside the data folders counts as a
+    /// backup.
     private static func backupFiles(in history: CaseHistory) -> [String: Set<String>] {
         var paths: [String: Set<String>] = [:]
-        for file in history.afterBackup.items(.file) where file.isExtra {
+        for file in history.afterBackup.items(.file) where file.isOutsideDataFolders {
             paths[file.place, default: []].insert(file.path)
         }
         return paths
@@ -100,7 +105,7 @@ package struct Destruction: Sendable {
         return ids
     }
 
-    /// Returns the files that no drill destroys, grouped by part.
+    /// Returns the files that no drill destroys, grouped by their database, volume or data folder.
     ///
     /// - Parameters:
     ///   - faults: The targets of all faults in the project.
