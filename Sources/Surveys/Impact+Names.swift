@@ -20,9 +20,10 @@ extension Impact {
     var lostCachesAndBackups: [Loss] {
         // A backup that ran after the recovery may have deleted older backups, so a missing file proves nothing.
         guard !history.isBackedUpAgain else { return [] }
-        // If a machine did not answer just before the fault, use its items from the first survey.
-        let itemsOfSilentMachines = first.values.filter { !hasAnswered(for: $0, in: beforeFault) }
-        let cachesAndBackups = (itemsOfSilentMachines + beforeFault.values).filter { item in
+        // Normally, start from the files just before the fault. If a machine could not be read at that time, use its
+        // files from the first survey.
+        let itemsOfUnreadMachines = first.values.filter { !hasAnswered(for: $0, in: beforeFault) }
+        let cachesAndBackups = (itemsOfUnreadMachines + beforeFault.values).filter { item in
             item.looksLikeCacheOrBackup && !churn.isPassing(item)
         }
         let losses = cachesAndBackups.compactMap { item in
@@ -50,7 +51,7 @@ extension Impact {
     /// Whether a log or a cache is a single file that had content, and is empty now.
     private func isEmptiedFile(_ cache: LabSurvey.Item) -> Bool {
         guard cache.kind == .file else { return false }
-        // The trace of a single file lists that file in `files` only if it is not empty.
+        // For a single file, `trace.files` has one entry if the file has content, and none if the file is empty.
         let hadContent = cache.trace?.files?.isEmpty == false
         let isEmptyNow = last[cache.id]?.trace?.files?.isEmpty == true
         return hadContent && isEmptyNow
@@ -106,7 +107,8 @@ extension Impact {
         let lostFiles = history.afterBackup.items.filter(isNewFileThatWasLost)
         guard !lostFiles.isEmpty else { return [] }
 
-        // The backup job runs only once. So a folder that changed again afterwards holds the data of clients, not backups.
+        // The backup job has finished before `afterBackup`. If a folder has changed after that, clients must be
+        // writing to it. So its new files are not backups.
         let afterBackup = history.afterBackup.itemsByID
         let changedItems = beforeFault.values.filter { item in afterBackup[item.id]?.trace != item.trace }
         let clientFolders = Set(changedItems.map(\.parentID))

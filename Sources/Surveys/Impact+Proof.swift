@@ -1,18 +1,19 @@
-/// This extension has further checks for restored items that look the same as before the fault.
+/// This extension checks items in which the comparison has found no difference.
+///
+/// For example, a restored table proves nothing if it was empty before the fault.
 extension Impact {
     /// The largest difference between two modification times that is ignored, in nanoseconds.
     ///
     /// A zip archive stores only even seconds.
     private static let timeTolerance = 2_000_000_000
 
-    /// Whether the report must say if an item was restored.
-    ///
-    /// This applies only to items that the case has deleted, replaced or overwritten.
+    /// Whether the case has damaged an item, so that the report must say whether the item is restored.
     func needsProofOfRestore(_ comparison: ItemComparison) -> Bool {
         let old = comparison.old
         let isClaimWithNewVolume = old.kind == .claim && old.about["volume"] != comparison.new.about["volume"]
         if isClaimWithNewVolume { return true }
-        // The report lists files, folders and servers. It lists a table or a similar item only if some of it was not read.
+        // Files, folders and servers get their own result. A table is covered by the result of its server, unless the
+        // survey could not read all of the table.
         let isListedInReport = old.hasFileMetadata || old.kind == .server || comparison.isReadOnlyInPart
         return isListedInReport && hasHit(old)
     }
@@ -30,9 +31,9 @@ extension Impact {
         return abs(newTime - oldTime) > Self.timeTolerance
     }
 
-    /// Returns the labels of the damaged databases, volumes and folders, if all of them were empty in `before`.
+    /// Returns the labels of the damaged databases, volumes and folders, but only if all of them were empty.
     ///
-    /// Restoring them then proves nothing. If even one had data, the result is `[]`.
+    /// Restoring empty data proves nothing about a backup. If any of them had data in `before`, the result is `[]`.
     func emptyData(in before: LabSurvey) -> [String] {
         let hitStores = before.items.filter { item in
             let isOutermost = item.within.isEmpty

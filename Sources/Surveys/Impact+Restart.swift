@@ -10,6 +10,7 @@ extension Impact {
     /// Changes to the data of servers and volumes normally do not count.
     var changeOnAMachine: String? {
         let machines = Set(first.values.filter { $0.kind == .machine }.map(\.place))
+        // A machine's files were read if the survey has an item for its root folder.
         let areAllFilesRead = machines.allSatisfy { machine in first["\(machine): folder /"] != nil }
         guard !machines.isEmpty, areAllFilesRead else { return "the machines' files were not read" }
         let changed = first.values.filter(hasChanged)
@@ -24,7 +25,10 @@ extension Impact {
     /// - Parameter files: The ids of further files to treat as settings.
     func changedSetting(among files: Set<String> = []) -> String? {
         let oldSettings = first.values.filter { old in old.holdsSettings || files.contains(old.id) }
-        let changed = oldSettings.filter { old in !churn.isPassing(old) && isGoneOrChanged(old) }
+        let changed = oldSettings.filter { old in
+            let comesAndGoesByItself = churn.isPassing(old)
+            return !comesAndGoesByItself && isGoneOrChanged(old)
+        }
         let newSettings = last.values.filter { new in new.isConfigMapOrSecret || files.contains(new.id) }
         let added = newSettings.filter(isAddedByCase)
         return Self.firstDescription(changed: changed, added: added)
@@ -62,12 +66,14 @@ extension Impact {
         let comesAndGoesByItself = churn.isPassing(old)
         let canAffectBoot = old.hasFileMetadata || Self.setUpKinds.contains(old.kind)
         guard canAffectBoot, !comesAndGoesByItself else { return false }
+        // A deleted item may affect the boot, unless it is ordinary data such as a photo.
         guard let new = last[old.id] else { return !isOrdinaryFileInDataFolder(old) }
         // An item such as a unit or a crontab has no file metadata, so its own properties are compared.
         guard let oldTrace = old.trace, let newTrace = new.trace else {
             return old.states != new.states || old.facts != new.facts || old.rows != new.rows
         }
         if old.looksLikeCacheOrBackup {
+            // Writing to a log or a cache is normal. Only deleting or replacing it counts, or editing a setting.
             let isChangedConfiguration = old.isConfiguration && oldTrace != newTrace
             return isChangedConfiguration || isReplaced(old, from: oldTrace, to: newTrace)
         }
@@ -94,9 +100,9 @@ extension Impact {
         return hasOtherPermissions || hasHit(old)
     }
 
-    /// Whether a machine's package files have changed, or more files were deleted while in use.
+    /// Whether files of Debian packages have changed, or running programs now use more deleted files than before.
     ///
-    /// Only the item of the machine's root folder records this.
+    /// The survey records both in the item for a machine's folder `/`. For other items, the result is false.
     private static func haveSystemFilesChanged(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Bool {
         let havePackageFilesChanged = old.summaryOfPackageFiles != new.summaryOfPackageFiles
         // A process can keep using a deleted file, but only until the next boot.
@@ -113,7 +119,7 @@ extension Impact {
         return !isData(new) && !isCacheOrBackup && !isCreatedByBackup
     }
 
-    /// Whether an item is new since the first survey, and a lab without a fault does not create it too.
+    /// Whether the case has created an item: it is new since the first survey, and no quiet run creates it.
     private func isAddedByCase(_ new: LabSurvey.Item) -> Bool {
         first[new.id] == nil && !churn.added.contains(new.id)
     }
@@ -138,7 +144,9 @@ extension LabSurvey.Item {
         return isConfigMapOrSecret || isSettingInVault || settings != nil
     }
 
-    /// The count and the last change time of a machine's package files; only its root folder has this.
+    /// A text that changes when any file of a Debian package changes; only the item for the folder `/` has it.
+    ///
+    /// It contains the number of these files and the time of their last change.
     fileprivate var summaryOfPackageFiles: String? { about["shipped"] }
 
     /// For a machine's root folder, the number of deleted files that processes still use.

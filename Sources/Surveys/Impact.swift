@@ -60,9 +60,9 @@ struct Impact {
         return oldTrace.written != newTrace.written
     }
 
-    /// A stricter ``hasHit(_:)``: a file counts only if the fault itself has hit it.
+    /// Whether an item was deleted, replaced or overwritten, without counting files that changed only after the fault.
     ///
-    /// A later change, during the recovery, could be the work of a periodic job.
+    /// ``hasHit(_:)`` also counts changes during the recovery. But those could come from a periodic job.
     func isSurelyHit(_ item: LabSurvey.Item) -> Bool {
         if item.kind == .server { return hasHit(item) }
         if wasHitByFault(item) { return true }
@@ -71,10 +71,10 @@ struct Impact {
         return isSurelyHit(parent)
     }
 
-    /// Whether an item's folder is gone too; the report then names only the folder.
+    /// Whether a missing item's folder is gone too, so that the report needs to name only the folder.
     func isGoneWithItsFolder(_ item: LabSurvey.Item) -> Bool {
         guard let id = item.folderID, last[id] == nil, let folder = first[id] else { return false }
-        // A lost cache or backup folder is only a warning, so it must not hide the lost item.
+        // Losing a cache or a backup folder causes only a warning. An item in it must then be reported separately.
         return !folder.looksLikeCacheOrBackup
     }
 
@@ -100,12 +100,13 @@ struct Impact {
         return item.trace?.isOpen == true || hasChangedBeforeFault(item)
     }
 
-    /// Whether a line missing from this file would prove that the case has lost it.
+    /// Whether it is fair to blame the case for lines that are missing from a changing file, such as a log.
     private func canCompareLines(of file: LabSurvey.Item) -> Bool {
-        // Quiet runs leave this file alone, so the case's preparation must have written it.
-        // The lines from the first survey are then out of date.
+        // The file changed before the fault. If quiet runs never change it, the case's own preparation has done so.
+        // The lines from the first survey are then out of date, and must not be compared.
         let changesInQuietRuns = churn.changes[file.id]?.aspects.contains(.content) == true
-        if churn.isMeasured == true, !changesInQuietRuns { return false }
+        let hasQuietRuns = churn.isMeasured == true
+        if hasQuietRuns, !changesInQuietRuns { return false }
         // The case can have lost a line only if the file was written since the fault.
         let isWrittenSinceFault = traceBeforeFault(of: file)?.written != last[file.id]?.trace?.written
         return isWrittenSinceFault
@@ -125,6 +126,7 @@ struct Impact {
         let newTrace = afterFault[id]?.trace
         guard oldTrace != newTrace, !item.looksLikeCacheOrBackup, wasHitByFault(item) else { return false }
         if isOnDestroyedMachine(item) { return true }
+        // An item without metadata after the fault was deleted.
         guard let newTrace else { return true }
         return hasLostMostFiles(item, id: id, from: oldTrace, to: newTrace)
     }
@@ -133,7 +135,8 @@ struct Impact {
     private func hasLostMostFiles(
         _ item: LabSurvey.Item, id: String, from oldTrace: Trace, to newTrace: Trace
     ) -> Bool {
-        // A very large folder has only a `count` of its files. The `count` of a repository is its commits.
+        // For a very large folder, the survey only counts the files, so compare the counts.
+        // This does not work for a repository, whose `count` is the number of commits.
         if let oldCount = item.count, item.kind != .repository {
             let newCount = afterFault[id]?.count ?? 0
             return 2 * newCount < oldCount
@@ -194,9 +197,11 @@ struct Impact {
         return !replacedFiles.isDisjoint(with: keptInQuietRuns)
     }
 
-    /// Whether an item is also written in a healthy lab.
+    /// Whether programs write to a file or a folder even without a fault, as they do to a log.
     func isWrittenByItself(_ item: LabSurvey.Item) -> Bool {
-        churn.motions[item.id] != nil || item.trace?.isOpen == true || hasChangedBeforeFault(item)
+        let isWrittenInQuietRuns = churn.motions[item.id] != nil
+        let isOpenForWriting = item.trace?.isOpen == true
+        return isWrittenInQuietRuns || isOpenForWriting || hasChangedBeforeFault(item)
     }
 
     /// Whether a file or a folder was changed or deleted between the first survey and the fault.
@@ -207,12 +212,16 @@ struct Impact {
         let wasReadBeforeFault = hasAnswered(for: item, in: beforeFault)
         guard wasReadBeforeFault else { return false }
         guard let laterTrace = beforeFault[item.id]?.trace else { return true }
-        // A backup's hard link changes the `written` stamp but not `modified`, so prefer `modified`.
+        // Prefer the modification time. `written` is the file's ctime, which also changes when a backup only creates a
+        // hard link to the file.
         if firstTrace.modified != nil { return laterTrace.modified != firstTrace.modified }
         return laterTrace.written != firstTrace.written
     }
 
-    /// Whether the recovery may leave a file or a folder unrestored.
+    /// Whether a file or a folder does not have to be restored.
+    ///
+    /// That is so if it was already gone before the fault, or if it identifies a destroyed machine. Files in volumes
+    /// and data folders must always be restored.
     func excuses(_ item: LabSurvey.Item) -> Bool {
         guard item.isOutsideDataFolders, item.hasFileMetadata else { return false }
         let wasGoneBeforeFault = hasAnswered(for: item, in: beforeFault) && beforeFault[item.id] == nil

@@ -7,7 +7,7 @@ struct ItemComparison {
     let ignoring: Churn.Changes
     /// The comparison of the rows; nil if the item has no rows, or is so large that the survey has only counted them.
     let rows: RowComparison?
-    /// The comparison of a text file's lines; set only if the content differs and ``ignoring`` allows that.
+    /// The comparison of a text file's lines; nil unless the file has changed and is allowed to change, like a log.
     private(set) var lines: RowComparison?
 
     /// Compares one item of an earlier survey with the same item of a later survey.
@@ -48,9 +48,10 @@ struct ItemComparison {
             allChanges.append(.behind(was: was, now: now))
         }
         allChanges += changedFacts
-        // An unreadable item has empty `states` and `parts`, which would look like a loss.
-        // An item that is merely too large to read still has both.
-        if new.doubt == nil || new.isOnlyCounted {
+        // Skip `states` and `parts` if the new item could not be read: they are empty then, and would look lost.
+        // An item that was only too large to read still has them.
+        let wasRead = new.doubt == nil
+        if wasRead || new.isOnlyCounted {
             allChanges += lostStates
             allChanges += changedParts
         }
@@ -81,20 +82,24 @@ struct ItemComparison {
         return showsContent ? nil : .rewritten
     }
 
-    /// Whether enough of the content was compared and found unchanged.
+    /// Whether the comparison proves that the item has the same content as before.
     ///
-    /// For example, it is not enough if only the heading of a text file has stayed the same.
+    /// Lines that change by themselves are not compared. If most lines of a file are like that, the rest proves
+    /// nothing.
     var showsContent: Bool {
         // An item such as a database's folder is compared as a whole, by one digest.
-        if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
+        if old.isRewrittenByProgram {
+            return old.about["digest"] != nil && old.about["digest"] == new.about["digest"]
+        }
         guard let lines, let oldLineCount = old.lines?.values.count else {
             return old.facts["content"] == new.facts["content"]
         }
-        // Masked lines change by themselves, and are not compared.
-        // At least one line must be compared. At most half may be masked, or `fewLines` in a short file.
+        // `lines.masked` counts the lines that were skipped because they change by themselves.
+        // The file may have as many skipped lines as compared lines, and `fewLines` are always allowed.
         let comparedLines = oldLineCount - lines.masked
-        let mostMaskedLines = comparedLines > 0 ? max(comparedLines, Self.fewLines) : 0
-        return lines.lost == 0 && lines.masked <= mostMaskedLines
+        // If no line was compared, no skipped line is allowed.
+        let mostSkippedLines = comparedLines > 0 ? max(comparedLines, Self.fewLines) : 0
+        return lines.lost == 0 && lines.masked <= mostSkippedLines
     }
 
     /// A short file, such as a status file, may have this many lines that change by themselves.

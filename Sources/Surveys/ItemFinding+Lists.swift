@@ -2,8 +2,8 @@
 extension [SurveyComparison.ItemFinding] {
     /// The findings, with the most important first.
     ///
-    /// One lost private key leads, and replaceable files come last. In between, the categories take turns:
-    /// a damaged table, a stopped service, then the next damaged table.
+    /// If private keys are lost, one of them comes first. Files that are easy to create again come last. The other
+    /// findings alternate by category, for example a damaged table, a stopped service, and then the next damaged table.
     var mostTellingFirst: Self {
         let keys = filter(\.isOfLostKey)
         let others = filter { !$0.isOfLostKey }
@@ -57,7 +57,7 @@ private struct FindingCategory: Hashable {
 
 extension SurveyComparison.ItemFinding {
     fileprivate var category: FindingCategory {
-        // With an empty name, `.part("index a")` and `.part("trigger b")` fall into one category. So do all states.
+        // Drop the name, so that similar changes share a category, such as a lost index and a lost trigger.
         switch changes.first?.aspect {
         case .part: FindingCategory(kind: item.kind, aspect: .part(""))
         case .state: FindingCategory(kind: item.kind, aspect: .state(""))

@@ -103,16 +103,17 @@ extension SurveyComparison {
             }
         }
 
-        /// Whether this finding needs no further quiet run to confirm it.
+        /// Whether this finding is so clearly the case's doing that more quiet runs could not excuse it.
         ///
-        /// - Parameter named: The paths in the commands of the runbook's section; nil if unknown.
+        /// - Parameter named: The paths that the commands of the runbook's section mention; nil if unknown.
         package func isFinal(named: Targets?) -> Bool {
             // `paths[""]` holds the paths that apply to any machine.
             let isNamedBySection = named?.paths[""]?.contains(item.name) == true
             let isEditedBySection = item.kind == .file && item.isConfiguration && isNamedBySection
             let hasBrokenSafeguard = lapse != nil
             let hasMovedToOtherMachine = newHome != nil
-            return isPlainLoss || hasBrokenSafeguard || hasMovedToOtherMachine || isEditedBySection
+            let hasLostMostOfItsData = isPlainLoss
+            return hasLostMostOfItsData || hasBrokenSafeguard || hasMovedToOtherMachine || isEditedBySection
         }
 
         /// Whether only rows, keys or lines differ.
@@ -139,7 +140,9 @@ extension SurveyComparison {
             }
         }
 
-        /// Whether too many rows or files are lost for a quiet run to excuse it.
+        /// Whether the item has lost more than half of its rows or files, and more than ``MaskLimit/few`` of them.
+        ///
+        /// Such a large loss is never accepted as something that the lab does by itself.
         package var isPlainLoss: Bool {
             guard case .fewer(let had, let has) = changes.first else { return false }
             return MaskLimit.isExceeded(by: had - has, of: had)
@@ -147,7 +150,9 @@ extension SurveyComparison {
 
         var gravity: ItemChange.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
-        /// Whether the finding fails a case only if the manifest has `schema: 4` or later.
+        /// Whether the finding comes from one of the stricter checks that version 4 of the manifest's format has added.
+        ///
+        /// It fails a case only if the manifest says `schema: 4` or later.
         var isExtra: Bool {
             if item.isExtra || lapse != nil { return true }
             return changes.allSatisfy { change in

@@ -66,9 +66,10 @@ extension LabSurvey {
         case key
     }
 
-    /// Hashes of the long words in a value of a Kubernetes Secret, such as a password in a URL.
+    /// The hashes of the long words in one value of a Kubernetes Secret.
     ///
-    /// `encoded` comes from the value's Base64 text, and `plain` from the decoded text.
+    /// They make it possible to recognize a password inside a longer value, such as a URL. `plain` is made from the
+    /// decoded value, and `encoded` from its Base64 text.
     struct SecretWords: Codable, Sendable, Equatable {
         let plain: Set<String>
         let encoded: Set<String>
@@ -91,11 +92,15 @@ extension LabSurvey {
         ///
         /// A later survey must find each of these states again. It may find additional states.
         package var states: [State] = []
-        /// Maps the name of a part, such as `trigger audit`, to its hash, which must stay the same.
-        var parts: [String: String] = [:]
-        /// The names of the extra facts, states and parts.
+        /// The hash of each named component of the item, such as `trigger audit` of a table.
         ///
-        /// A change in them fails a case only with `schema: 4` or later in the manifest.
+        /// A later survey must find the same hashes.
+        var parts: [String: String] = [:]
+        /// The names of those ``facts``, ``states`` and ``parts`` that older versions of the manifest's format do not
+        /// check.
+        ///
+        /// An example is a key inside a Vault secret. Changing one fails a case only if the manifest says `schema: 4`
+        /// or later.
         var extras: [String]?
         /// A number that must not decrease, such as the value of a sequence.
         package var position: Int?
@@ -113,7 +118,7 @@ extension LabSurvey {
         var cells: Checksums?
         /// The sorted checksums of a text file's lines.
         ///
-        /// Only a file written by a program is compared line by line. Other files are compared as a whole.
+        /// They are compared if the file is allowed to change, like a log. Other files are compared as a whole.
         var lines: Checksums?
         /// True for a JSON file.
         ///
@@ -139,12 +144,14 @@ extension LabSurvey {
         var isWhole = false
         /// What the item's name suggests: a cache, a backup, or neither (nil).
         ///
-        /// In a cache or a backup, only the file names are compared. In the manifest's `data` folders, this is always nil.
+        /// In a cache or a backup, only the file names are compared. Everything in the manifest's `data` folders counts
+        /// as data, whatever its name is.
         var looksLike: Name?
         var worth = Worth.data
-        /// Whether a change of this item fails a case only with `schema: 4` or later in the manifest.
+        /// Whether older versions of the manifest's format do not check this item.
         ///
-        /// An example is a file that lies outside all volumes and `data` folders.
+        /// An example is a file outside all volumes and `data` folders. Changing it fails a case only if the manifest
+        /// says `schema: 4` or later.
         package var isExtra = false
 
         // The following properties are filled only when a change is rehearsed.
@@ -192,9 +199,9 @@ extension LabSurvey {
         package var id: String { within.isEmpty ? label : "\(label) in \(within)" }
         var parentID: String? { within.isEmpty ? nil : "\(place): \(within)" }
 
-        /// The id of the item's folder, such as that of `/srv/a` for the file `/srv/a/b`.
+        /// The id of the folder that directly contains this item, such as `/srv/app/img` for `/srv/app/img/1.png`.
         ///
-        /// This does not work for an item directly in the survey's top folder. Use ``parentID`` there.
+        /// The outermost folder, here `/srv/app`, has an id of another form. Use ``parentID`` to find that folder.
         var folderID: String? {
             guard kind.isInFolder, !within.isEmpty, let slash = name.lastIndex(of: "/") else { return nil }
             return "\(place): folder \(name[..<slash]) in \(within)"
@@ -236,8 +243,10 @@ extension LabSurvey {
 
         /// Whether the item is so large that its content cannot be compared.
         var isOnlyCounted: Bool {
-            if count != nil, rows == nil { return true }
-            return doubt != nil && [.file, .folder, .volume].contains(kind)
+            let hasCountButNoChecksums = count != nil && rows == nil
+            if hasCountButNoChecksums { return true }
+            let isNotFullyRead = doubt != nil
+            return isNotFullyRead && [.file, .folder, .volume].contains(kind)
         }
     }
 }

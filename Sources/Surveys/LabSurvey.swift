@@ -2,18 +2,19 @@
 ///
 /// It contains names, counts and checksums, and never a row's or a file's content.
 package struct LabSurvey: Codable, Sendable, Equatable {
-    /// Something that a reader has found and could not read.
+    /// Something that the survey has found but could not read, such as a database that refuses the login.
     package struct Unread: Codable, Sendable, Equatable, CustomStringConvertible {
         package var place: String
         package var what: String
-        /// The kinds of item that could not be read, such as `[.volume]`.
+        /// The kinds of item that may be missing from the survey because of this failure, such as `[.volume]`.
         ///
-        /// An empty list means "none" if ``place`` is a machine. Elsewhere, as in `vault`, it means "all".
+        /// If the list is empty, ``place`` decides. On a machine, no item is missing. In `vault` or `kubernetes`, any
+        /// item may be missing.
         package var kinds: [Kind]
         package var reason: String
         /// True if the reader only ran out of time.
         package var isTimeout: Bool?
-        /// For a failed dump, the paths of the dumped program's data.
+        /// If a command that dumps a program's data has failed, the paths where that program keeps the data.
         var paths: [String]?
 
         package init(place: String, what: String, kinds: [Kind], reason: String) {
@@ -126,7 +127,8 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     private func mayHide(_ item: Item, failure: Unread) -> Bool {
         guard failure.place == item.place else { return false }
         if !failure.kinds.isEmpty { return failure.kinds.contains(item.kind) }
-        // A failure without kinds hides nothing on a machine. Elsewhere, as in `vault`, it hides every item.
+        // The failure names no kinds of item. If it happened on a machine, the machine's other items were still read.
+        // If it happened in `vault` or `kubernetes`, any item there may be missing.
         let isOnMachine = items(.machine).contains { $0.name == failure.place }
         return !isOnMachine
     }

@@ -5,12 +5,13 @@ package enum MaskLimit {
     /// So a small table of counters passes, even if all its rows change.
     package static let few = 20
 
+    /// Whether `count` is more than half of `total`, and also more than ``few``.
     static func isExceeded(by count: Int, of total: Int) -> Bool { count > max(total / 2, few) }
 }
 
-/// A count of ignored rows, cells or files that exceeds the ``MaskLimit``.
+/// Says that a comparison had to ignore too many rows or files to prove anything.
 ///
-/// They differ, but quiet runs change them too.
+/// For example, 90 of 100 rows differ, but quiet runs change those rows too. ``MaskLimit`` sets the limit.
 struct Masked: Sendable, Equatable {
     private let count: Int
     private let total: Int
@@ -37,9 +38,9 @@ struct Masked: Sendable, Equatable {
 }
 
 extension ItemComparison {
-    /// The ignored differences in the item's rows; nil if they are within the ``MaskLimit``.
+    /// How many of the item's rows differ, if they are too many to ignore (``MaskLimit``); otherwise nil.
     ///
-    /// This treats every differing row as ignored. So use it only if ``changes`` is empty.
+    /// Use this only if ``changes`` is empty. It assumes that each differing row was ignored as changing by itself.
     var masked: Masked? {
         guard let oldRows = old.rows, let newRows = new.rows, !ignoring.aspects.contains(.rows) else {
             return nil
@@ -49,7 +50,7 @@ extension ItemComparison {
             return nil
         }
         let comparedColumns = old.columns(comparedDespite: ignoring)
-        // Too many whole rows differ. If the single cells are known, the limit applies to each column separately.
+        // Too many rows differ. For a small table, look closer: it is enough if each single column is within the limit.
         guard let table = TableChanges(from: old, to: new, in: comparedColumns) else { return wholeRows }
 
         let total = table.key.rows.count
@@ -61,10 +62,10 @@ extension ItemComparison {
 }
 
 extension Impact {
-    /// One finding for each folder with too many masked files (``MaskLimit``).
+    /// One finding for each folder in which too many damaged files could not be compared.
     ///
-    /// A masked file is damaged but not compared, because it also comes and goes in a healthy lab, as in a queue.
-    /// Of two nested folders over the limit, only the outer one is reported.
+    /// Files that come and go by themselves, as in a mail queue, are ignored, but only up to the ``MaskLimit``.
+    /// If a folder and its subfolder both exceed the limit, only the outer folder is reported.
     var maskedFolders: [SurveyComparison.ItemFinding] {
         let files = first.values.filter { file in file.kind == .file && !file.looksLikeCacheOrBackup }
         let maskedFiles = files.filter(isMaskedFile)
@@ -124,7 +125,8 @@ extension Impact {
 extension SurveyComparison.ItemFinding {
     /// The size of the finding's largest change, in cells, rows or lines.
     ///
-    /// A lost or emptied file counts as ``MaskLimit/few`` + 1, and so does similar damage.
+    /// Callers accept a size of up to ``MaskLimit/few``. Serious damage without a number, such as a deleted file,
+    /// counts as one more than that, so it is never accepted.
     var extent: Int {
         let extents: [Int] = changes.map { change in
             switch change {

@@ -1,6 +1,7 @@
 /// A file from a Debian package that has changed since the first survey.
 ///
-/// In the first survey, it was still as installed. Such files are too many to get an item each.
+/// Packages install too many files for the survey to list them all. So it records an unedited file of a package only
+/// when that file changes.
 struct PackageFile: Codable, Sendable, Equatable {
     let path: String
     /// The facts of the file in the first survey, such as its mode.

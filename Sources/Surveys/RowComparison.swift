@@ -57,13 +57,15 @@ struct RowComparison {
         }
     }
 
-    /// Returns an allowance for the changed rows, or nil unless quiet runs change about as many at random.
+    /// Returns permission for the changed rows to differ, or nil if they must count as lost.
+    ///
+    /// They may differ if each quiet run changes other rows, and about as many as have changed here.
     private static func allowanceForRandomUpdates(
         from oldRows: Checksums, to newRows: Checksums, _ churn: Churn.Changes
     ) -> Allowance? {
         guard let replacedRows = churn.replacedRows else { return nil }
-        // A row with a counter has a new checksum in each quiet run, and would look like many rows.
-        // So only the checksums in `oldRows` are kept.
+        // Keep only the checksums that are in `oldRows`. Otherwise one row with a counter, which has a new checksum
+        // after each update, would be counted as many changed rows.
         let changedInQuietRuns = RowsChangedInQuietRuns(replacedRows.map { $0.shared(with: oldRows) })
         guard changedInQuietRuns.differEachTime else { return nil }
         let changedCount = oldRows.count(missingFrom: newRows)
@@ -122,9 +124,9 @@ struct RowComparison {
         return (updatedRows, updatedColumns)
     }
 
-    /// Returns the indices of the rows that come and go in quiet runs.
+    /// Returns the indices of the rows that quiet runs delete by themselves, such as expired sessions.
     ///
-    /// A row is temporary if its key is missing from a list in `churn.lastingKeys`.
+    /// `churn.lastingKeys` lists the keys of the rows that survived all quiet runs. Every other row is temporary.
     private static func temporaryRows(of table: LabSurvey.Item, _ churn: Churn.Changes) -> Set<Int> {
         var rows: Set<Int> = []
         for (keyColumns, checksums) in churn.lastingKeys ?? [:] {
@@ -135,9 +137,10 @@ struct RowComparison {
         return rows
     }
 
-    /// Returns `updatedRows` without the rows whose `column` also changes in quiet runs.
+    /// Returns those `updatedRows` whose new value in `column` quiet runs cannot explain.
     ///
-    /// If quiet runs update about as many rows at random, it returns no rows and adds an entry to ``allowances``.
+    /// An update is explained if quiet runs update the same cell. All updates are explained if quiet runs update about
+    /// as many rows at random. That case is recorded in ``allowances``.
     private mutating func unexplainedRows(
         _ updatedRows: [Int], in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes
     ) -> [Int] {
@@ -163,9 +166,10 @@ private struct QuietUpdates {
     let key: Cells
     let changedRows: RowsChangedInQuietRuns
 
-    /// Returns the updates of `column` in quiet runs, grouped by key.
+    /// Returns the rows in which quiet runs have updated `column`.
     ///
-    /// There can be several keys: one run may identify the rows by `id`, and another by `name`.
+    /// One quiet run may identify the rows by `id`, and another by `name`. The result has one element for each such
+    /// key.
     static func all(in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes) -> [QuietUpdates] {
         var updatesByKey: [QuietUpdates] = []
         for (updatedColumn, checksumLists) in churn.updatedKeys ?? [:] where updatedColumn.name == column {
@@ -176,9 +180,10 @@ private struct QuietUpdates {
         return updatesByKey
     }
 
+    /// Whether a quiet run has updated the row at this index.
     func includes(_ row: Int) -> Bool { changedRows.all.contains(key[row]) }
 
-    /// Returns an allowance for `changedCount` rows, or nil unless quiet runs change about as many at random.
+    /// Returns permission for `changedCount` rows to differ, if quiet runs update about as many rows at random.
     func allowance(for changedCount: Int) -> RowComparison.Allowance? {
         guard areRandom else { return nil }
         return changedRows.allowance(for: changedCount, among: key.rows.count)
@@ -189,9 +194,9 @@ private struct QuietUpdates {
         changedRows.differEachTime || changedRows.keepGrowing || includeUnknownRows
     }
 
-    /// Whether quiet runs have updated a row with a key unknown to this table.
+    /// Whether quiet runs have updated a row that this table does not have.
     ///
-    /// That happens if each sandbox generates its own keys.
+    /// A quiet run has its own sandbox. If the app generates random ids, the rows there have other ids than here.
     private var includeUnknownRows: Bool {
         let keysOfTable = key.rows.map { key[$0] }
         return !changedRows.all.isSubset(of: keysOfTable)
@@ -200,7 +205,7 @@ private struct QuietUpdates {
 
 /// The checksums of the rows that have changed in quiet runs.
 private struct RowsChangedInQuietRuns {
-    /// Extra rows for each limit, because an estimate from few rows is inexact.
+    /// The number of rows added to each estimate as a safety margin, because estimates from few rows are inexact.
     private static let slack = 3
 
     /// The different sets of changed rows that the surveys have found, the smallest set first.
@@ -222,12 +227,12 @@ private struct RowsChangedInQuietRuns {
         }
     }
 
-    /// Whether there are at least three sets of changed rows, such as `{a}`, `{a, b}` and `{a, b, c}`.
+    /// Whether quiet runs change more and more rows, such as `{a}`, then `{a, b}`, then `{a, b, c}`.
     ///
-    /// Two sets are no trend: `b` may be a row that changes at every boot.
+    /// This needs at least three different sets of rows. With only two, `b` could be a row that changes once at boot.
     var keepGrowing: Bool { changedSets.count > 2 }
 
-    /// Returns an allowance for `changed` of `total` rows, or nil if quiet runs do not justify that many.
+    /// Returns permission for `changed` of `total` rows to differ; nil if that is far more than quiet runs change.
     func allowance(for changed: Int, among total: Int) -> RowComparison.Allowance? {
         guard let limit = limit(among: total), changed <= limit else { return nil }
         return RowComparison.Allowance(changed: changed, limit: limit)
@@ -235,12 +240,14 @@ private struct RowsChangedInQuietRuns {
 
     /// Returns how many of `total` rows may change, or nil if no quiet run has changed a row.
     ///
-    /// That is about as many as a quiet run would change if it ran twice as long.
+    /// The limit is an estimate of how many rows two quiet runs would change together, plus a small margin.
     private func limit(among total: Int) -> Int? {
+        // The last set is the largest.
         guard let changedInOneRun = changedSets.last?.count else { return nil }
         let estimate =
             changedInOneRun + furtherRowsInSecondRun(after: changedInOneRun, among: total) + Self.slack
-        // At least one row must stay the same, unless a quiet run has changed every row.
+        // Never allow all rows to differ, since that would hide a total loss. The exception is a table in which a quiet
+        // run has changed every row.
         let highestLimit = max(changedInOneRun, total - 1)
         return min(estimate, highestLimit)
     }

@@ -1,7 +1,7 @@
 extension SurveyComparison {
     /// Says whether one damaged or changed server, database or folder is restored.
     package struct Account: Sendable, Equatable {
-        /// The possible results, from the worst to the best.
+        /// The result, from the worst to the best: the data differs, was not checked, may differ, or is restored.
         package enum State: Sendable, CaseIterable { case different, notSeen, declared, back }
 
         /// The label of the server, the database or the folder.
@@ -27,17 +27,18 @@ extension SurveyComparison {
             let detail = hasReader ? "by its reader" : "by its files"
             candidates.append(Account(subject: item.subject, state: .back, detail: detail))
         }
-        // The worst states were added first, so the first account of each subject is kept.
+        // Keep only the first result for each server, database or folder. It is the worst, because of the order above.
         var subjects: Set<String> = []
         return candidates.filter { subjects.insert($0.subject).inserted }
     }
 
-    /// Whether rows, keys or lines only have other values, and nothing is gone.
+    /// Whether all differences look like updated values in rows, keys or lines, with nothing deleted.
     package var hasOnlyOtherValues: Bool {
         guard !differences.isEmpty else { return false }
         return differences.allSatisfy { finding in
             guard finding.isOfRecords, finding.gravity > .loss else { return false }
-            // Without the checksums of single cells, an updated row looks the same as a replaced row.
+            // For a small table, the cells must show that the rows were only updated (`.otherContent`).
+            // Other items have no checksums of cells, so assume that their changed rows were updated.
             return finding.item.cells == nil || finding.gravity == .otherContent
         }
     }

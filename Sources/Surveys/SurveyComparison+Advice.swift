@@ -85,7 +85,9 @@ extension SurveyComparison {
             + "Then the drill no longer notices if that data is old or empty."
     }
 
-    /// Returns the first failed dump with a path at, inside or above the item's path.
+    /// Returns the first failed dump whose paths overlap the item's path.
+    ///
+    /// For example, a dump of `/srv/app` overlaps both `/srv` and `/srv/app/db`.
     private func failedDump(for item: LabSurvey.Item) -> LabSurvey.Unread? {
         for dump in failedDumps where dump.place == item.place {
             for path in dump.paths ?? [] {

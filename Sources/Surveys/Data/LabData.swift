@@ -2,9 +2,11 @@
 package struct LabData: Sendable {
     /// One database, volume or data folder of the lab.
     package struct Part: Sendable {
-        /// The name of the part, such as `app: /srv/uploads` or `app: database shop`.
+        /// The name of this database, volume or folder, such as `app: /srv/uploads` or `app: database shop`.
         package let label: String
-        /// The files of the part; for a database in a server, these are all files of that server.
+        /// The files that hold the data.
+        ///
+        /// For a database in a server such as PostgreSQL, these are all files of that server.
         package let files: [LabFile]
         package var server: LabSurvey.Item?
         /// The name of the database in ``server``.
@@ -14,9 +16,10 @@ package struct LabData: Sendable {
         /// It is in `/opt`, `/var/lib` or `/var/spool`, root owns all its files, and no service was seen to use them.
         package var isUnused = false
 
-        /// Whether this part is one of the given folders.
+        /// Whether this data is stored in the given folders.
         ///
-        /// A server without named databases, such as Redis, counts if all its files are inside these folders.
+        /// A data folder must be one of `folders` itself. For a server without named databases, such as Redis, all its
+        /// files must be inside `folders`.
         package func isAmong(_ folders: [String]) -> Bool {
             // The label of a folder is `MACHINE: PATH`.
             if folders.contains(where: { label.hasSuffix(": \($0)") }) { return true }
@@ -31,7 +34,7 @@ package struct LabData: Sendable {
     ///
     /// They are not in ``parts``, although they may have data in production.
     package private(set) var emptyDatabases: [String] = []
-    /// The files of all parts, without duplicates.
+    /// The files of all databases, volumes and data folders, without duplicates.
     package let files: [LabFile]
     /// The folders and files that jobs write their backups to, by their machines.
     package let backups: [String: Set<String>]
@@ -85,13 +88,15 @@ package struct LabData: Sendable {
         }
     }
 
-    /// Returns one part for each database with tables, or a single part if the server has no databases.
+    /// Returns one ``Part`` for each database of a server that has tables.
+    ///
+    /// A server without named databases, such as Redis, becomes a single ``Part``.
     private static func parts(of server: LabSurvey.Item, _ files: [LabFile], in survey: LabSurvey) -> [Part] {
         let databases = survey.items(.database).filter { $0.server == server.label }
         guard !databases.isEmpty else {
             return files.isEmpty ? [] : [Part(label: server.label, files: files, server: server)]
         }
-        // The survey lists the large objects of every database as a table, even if the database is empty.
+        // Every PostgreSQL database has an entry for its large objects, even an empty one. It is not a real table.
         let tables = survey.items(.table).filter { $0.name != "of large objects" }
         let databaseIDsWithTables = Set(tables.map(\.parentID))
         let usedDatabases = databases.filter { databaseIDsWithTables.contains($0.id) }
@@ -116,7 +121,7 @@ package struct LabData: Sendable {
         return parts
     }
 
-    /// Returns the part for the data files in `root`, which is a volume or a folder such as `/srv/album`.
+    /// Creates the ``Part`` that describes one volume, or one folder such as `/srv/album`.
     private static func part(in root: LabSurvey.Item, with files: [LabFile]) -> Part {
         let name: String
         if let claim = root.claim {
@@ -130,9 +135,9 @@ package struct LabData: Sendable {
 
     /// Whether a folder seems to belong to an installed but unused program.
     private static func isOfUnusedProgram(_ folder: LabSurvey.Item, files: [LabFile]) -> Bool {
-        let isKnownToHaveData = !folder.isExtra
-        let isAmongPrograms = ["/opt", "/var/lib", "/var/spool"].contains(where: folder.path.isAt)
-        guard isAmongPrograms, !isKnownToHaveData else { return false }
+        let isKnownToHaveData = !folder.isOutsideDataFolders
+        let isInFolderForPrograms = ["/opt", "/var/lib", "/var/spool"].contains(where: folder.path.isAt)
+        guard isInFolderForPrograms, !isKnownToHaveData else { return false }
         return files.allSatisfy { file in file.services.isEmpty && file.item.facts["owner"] == "root:root" }
     }
 
@@ -157,10 +162,14 @@ package struct LabData: Sendable {
         return places
     }
 
-    /// Guesses the backup folder of a file, such as `/srv/app/dumps` for `/srv/app/dumps/may/1.sql`.
+    /// Guesses the backup folder of a new backup file, such as `/srv/app/dumps` for `/srv/app/dumps/may/1.sql`.
     ///
-    /// The search goes upwards. It stops below a top folder, such as `/srv/app`, or below a folder with a file in use.
-    /// If it stops at once, the result is `path`.
+    /// It returns the highest folder above the file that seems to hold only backups, or else `path` itself.
+    ///
+    /// - Parameters:
+    ///   - path: The path of the backup file.
+    ///   - topFolders: The outermost folders of the survey, such as `/srv/app`. The result must be below them.
+    ///   - filesInUse: The databases and open files. A folder that contains one is not a backup folder.
     private static func backupPlace(around path: String, topFolders: Set<String>, filesInUse: [LabFile])
         -> String
     {
@@ -173,9 +182,9 @@ package struct LabData: Sendable {
         return place
     }
 
-    /// Shortens a list of files by putting a folder in place of the files in it.
+    /// Shortens a list of files: `/srv/album/1.jpg` and `/srv/album/2.jpg` may become `/srv/album`.
     ///
-    /// A folder is used only if it has no other data, backup or setting.
+    /// A folder replaces its files only if it contains no other data, backups or settings.
     package func paths(around chosen: [LabFile]) -> [LabFile] {
         let chosenIDs = Set(chosen.map(\.item.id))
         let chosenByMachine = Dictionary(grouping: chosen, by: \.machine).sorted { $0.key < $1.key }
@@ -192,24 +201,25 @@ package struct LabData: Sendable {
         return result
     }
 
-    /// Returns the folders that contain only chosen files, by their paths.
+    /// Returns the folders of a machine whose content is all listed in `chosenIDs`, by their paths.
     ///
-    /// A folder with a backup is left out.
+    /// A folder that contains a backup is left out.
     private func folders(on machine: String, containingOnly chosenIDs: Set<String>) -> [String: LabFile] {
         let files = everything.filter { $0.machine == machine }
         let pathsWithOtherContent = pathsWithContent(besides: chosenIDs, among: files, on: machine)
         var folders: [String: LabFile] = [:]
         for folder in files where folder.isFolder && !pathsWithOtherContent.contains(folder.path) {
-            // A top folder such as /etc/nginx may also contain files of Debian packages, which the survey does not list.
-            let mayContainPackages = folder.item == folder.root && folder.root.isExtra
+            // The survey does not list the files of Debian packages. So a folder such as /etc/nginx may have more
+            // content than the survey shows.
+            let mayContainPackages = folder.item == folder.root && folder.root.isOutsideDataFolders
             if !mayContainPackages { folders[folder.path] = folder }
         }
         return folders
     }
 
-    /// Returns the paths of all backups and of all unchosen files with content.
+    /// Returns the paths of the backups, and of the non-empty files that are not in `chosenIDs`.
     ///
-    /// Their parent folders are included.
+    /// All folders above these paths are included too.
     private func pathsWithContent(besides chosenIDs: Set<String>, among files: [LabFile], on machine: String)
         -> Set<String>
     {
@@ -220,10 +230,10 @@ package struct LabData: Sendable {
         return Set(paths).union(paths.flatMap(\.foldersAbove))
     }
 
-    /// Returns the name of a part in a report, which is normally its label.
+    /// Returns the name that a report shows for a database, a volume or a data folder.
     ///
-    /// A folder such as `/srv/app` may also contain another part. The name is then a narrower path, such as
-    /// `/srv/app/uploads`, if that one path covers the whole part.
+    /// Normally this is its label. But suppose that `/srv/app` holds both uploads and a database. The uploads are then
+    /// named `/srv/app/uploads`, if they are all in that folder.
     package func title(of part: Part) -> String {
         guard !neighbours(of: part).isEmpty else { return part.label }
         let ownPaths = paths(around: part.files)
@@ -231,12 +241,13 @@ package struct LabData: Sendable {
         return "\(ownPaths[0].machine): \(ownPaths[0].path)"
     }
 
-    /// Whether a part is a database server's abandoned data folder, next to the one in use.
+    /// Whether `part` is an unused data folder of a database server, next to the folder that the server uses.
     ///
-    /// A package may create such a folder at its first start, before the server is set to use another one.
+    /// For example, installing PostgreSQL creates a default data folder. It stays behind if a playbook then points the
+    /// server to another folder.
     package func isLeftOver(_ part: Part) -> Bool {
         let hasOnlyIdleDataFolders = part.files.allSatisfy { file in
-            let isDataFolderOfProgram = file.isFolder && file.item.isWhole
+            let isDataFolderOfProgram = file.isFolder && file.item.isRewrittenByProgram
             let filesOpenForWriting = file.item.trace?.openFiles ?? []
             return isDataFolderOfProgram && filesOpenForWriting.isEmpty
         }
@@ -244,9 +255,10 @@ package struct LabData: Sendable {
         return neighbours(of: part).contains { $0.server != nil }
     }
 
-    /// Returns the files of other parts inside this part's folder, such as a database server's files in `/srv/app`.
+    /// Returns the files that lie in the folder of `part` but belong to other data.
     ///
-    /// Only a data folder has neighbours.
+    /// An example is a database server's files in `/srv/app/db`, if `part` is `/srv/app`. If `part` is a database or a
+    /// volume, the result is empty.
     private func neighbours(of part: Part) -> [LabFile] {
         guard let firstFile = part.files.first else { return [] }
         let folder = firstFile.root

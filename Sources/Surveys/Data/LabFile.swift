@@ -1,9 +1,9 @@
 /// A file or a folder of a survey, with its path on its machine and the services that it belongs to.
 package struct LabFile: Sendable {
     package let item: LabSurvey.Item
-    /// The volume or the top folder that contains the file.
+    /// The volume or the outermost surveyed folder that contains the file.
     ///
-    /// For `/srv/album/2024/1.jpg`, the top folder is `/srv/album`. Each folder under `data` in the manifest is one too.
+    /// For `/srv/album/2024/1.jpg`, this is `/srv/album`. It can also be a folder that the manifest lists under `data`.
     package let root: LabSurvey.Item
     package let machine: String
     package let path: String
@@ -21,12 +21,13 @@ package struct LabFile: Sendable {
     package var server: String? { item.server }
     package var isFolder: Bool { ![.file, .database].contains(item.kind) }
 
-    /// Whether the item has content that could be lost.
+    /// Whether the item itself has content that could be lost.
     ///
-    /// Links, empty files, caches and backups have none. A folder has none if the survey lists its files one by one.
+    /// This is false for links, empty files, caches and backups. It is also false for an ordinary folder, because each
+    /// file in it is a separate item.
     var hasContent: Bool {
         guard item.looksLike == nil else { return false }
-        if item.isWhole { return item.trace?.files?.isEmpty != true }
+        if item.isRewrittenByProgram { return item.trace?.files?.isEmpty != true }
         if item.kind == .file { return item.facts["size", default: "0"] != "0" }
         return item.count != nil || [.database, .repository].contains(item.kind)
     }
@@ -37,19 +38,19 @@ package struct LabFile: Sendable {
     var isData: Bool {
         let isForSSH = "\(path)/".contains("/.ssh/")
         guard hasContent, item.worth != .none, !isForSSH else { return false }
-        let isInVolumeOrDataFolder = !root.isExtra
+        let isInVolumeOrDataFolder = !root.isOutsideDataFolders
         if item.server != nil || isInVolumeOrDataFolder { return true }
 
-        // The survey records the size of a program, but no digest of its content.
+        // The survey does not hash executables. So a readable file with a size but no hash is a program.
         let isProgram = item.facts["size"] != nil && item.facts["content"] == nil && item.doubt == nil
-        let isLooseSystemFile = ["/", "/var/lib"].contains(root.path) && item.kind == .file
+        let isFileOfSystem = ["/", "/var/lib"].contains(root.path) && item.kind == .file
         let isInSystemFolder = ["/boot", "/etc", "/root", "/usr"].contains(where: path.isAt)
-        return !isProgram && !isLooseSystemFile && !isInSystemFolder
+        return !isProgram && !isFileOfSystem && !isInSystemFolder
     }
 
     /// The paths of the files that a backup of this item must read.
     ///
-    /// For a Git repository, only its file `HEAD` is listed.
+    /// For a Git repository, the file `HEAD` stands for the whole repository.
     package var members: [String] {
         if item.kind == .repository { return ["\(path)/HEAD"] }
         guard isFolder else { return [path] }
@@ -119,7 +120,11 @@ private struct Owners {
         for claim in survey.items(.claim) { workloadsByClaim[claim.name] = claim.list("workloads") }
     }
 
-    /// Returns one usage for each name in an item's list `key`, such as each folder in a container's `mounts`.
+    /// Returns the folders or user accounts that the services use.
+    ///
+    /// - Parameters:
+    ///   - key: The list to read from each item's `about`, such as `mounts` or `users`.
+    ///   - items: The containers or the units.
     private static func usages(_ key: String, of items: [LabSurvey.Item]) -> [Usage] {
         items.flatMap { item in
             item.list(key).map { name in Usage(service: item.service, machine: item.place, name: name) }
@@ -148,9 +153,10 @@ private struct Owners {
         return owningUsers.map(\.service)
     }
 
-    /// Returns the services whose folder in `folders` contains the file.
+    /// Returns the services that use a folder which contains the file.
     ///
-    /// A folder above the file's ``LabFile/root`` does not count. So mounting `/var` gives no ownership of `/var/lib/shop`.
+    /// Very broad folders do not count. For example, a container that mounts all of `/var` does not own the files in
+    /// `/var/lib/shop`. The folder must be the file's ``LabFile/root``, or be inside it.
     private func services(withFolderOf file: LabFile, among folders: [Usage]) -> Set<String> {
         let matches = folders.filter { folder in
             folder.machine == file.machine && file.path.isAt(folder.name) && folder.name.isAt(file.root.path)
@@ -171,7 +177,7 @@ extension LabSurvey.Item {
     /// For the volume of a claim, the claim's name as `NAMESPACE/NAME`; otherwise nil.
     var claim: String? { name.hasPrefix("of claim ") ? String(name.dropFirst("of claim ".count)) : nil }
 
-    /// Returns the lines of one entry of ``about``.
+    /// Returns the list that ``about`` stores under `key`, with one element on each line.
     func list(_ key: String) -> [String] {
         about[key]?.split(separator: "\n").map(String.init) ?? []
     }

@@ -29,7 +29,8 @@ extension LabSurvey {
 
     /// For each machine, the paths of the text files in `/etc`.
     ///
-    /// A package's unedited files are left out.
+    /// Two kinds of file are left out: the unedited files of packages, and files that identify the machine, such as its
+    /// SSH host keys.
     package var settings: [String: [String]] {
         var paths: [String: [String]] = [:]
         for file in items(.file) where file.name.hasPrefix("/etc/") {

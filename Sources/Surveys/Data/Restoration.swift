@@ -1,6 +1,6 @@
 /// The data that a section of the runbook has restored.
 ///
-/// To find it, a backup is made, and the section runs right after it.
+/// To learn this, the tool takes a backup, runs the section, and compares the surveys before and after the section.
 package struct Restoration: Sendable {
     /// A file, or a folder with all its contents.
     package struct Path: Sendable, Hashable {
@@ -18,13 +18,13 @@ package struct Restoration: Sendable {
     package private(set) var paths: [Path] = []
     /// The Kubernetes volume claims in which the section has replaced files.
     package private(set) var claims: [String] = []
-    /// Whether the restore may have been only a restart.
+    /// Whether the section may have only restarted database servers, without restoring anything.
     ///
-    /// This is true if no file outside a database server was restored. A mere restart changes a server's files too.
+    /// A restart changes a server's files, just as a restore does. So this is true unless some other file was restored.
     package let mayBeARestart: Bool
     /// Whether the section has replaced the files of replicas, and of no other server.
     package let isOfReplicas: Bool
-    /// The first unreadable server's label, followed by the reason; nil if all ``servers`` were read.
+    /// A text that names the first of ``servers`` that the survey could not read, and why; nil if it read them all.
     package var unreadServer: String? {
         for server in servers {
             if let reason = server.doubt { return "\(server.label), and \(reason)" }
@@ -52,7 +52,8 @@ package struct Restoration: Sendable {
         }
         let hasRestoredOtherFiles = !files.putBack.isEmpty
         let hasSignOfRestore = hasRestoredOtherFiles || !replacedServers.isEmpty
-        // A small restore can look like a restart. So without any sign of a restore, assume that the restarts were restores.
+        // Restoring a small database changes few files, so it can look like a mere restart.
+        // If no restore was found at all, assume that each restarted server was restored.
         servers = hasSignOfRestore ? replacedServers : restartedServers
         mayBeARestart = !hasRestoredOtherFiles
         isOfReplicas = !replacedServers.isEmpty && replacedServers.allSatisfy(\.isReplica)
@@ -81,9 +82,10 @@ package struct Restoration: Sendable {
         }
     }
 
-    /// Returns the restored paths in `root`, without the files of database servers.
+    /// Returns the restored paths in a volume or a folder, without the files of database servers.
     ///
-    /// A mostly restored folder is returned as one path, unless it contains `backups`.
+    /// If at least half of the files in a folder were restored, the folder may be returned in place of its files.
+    /// A folder that contains `backups` is never returned.
     private static func widenedPaths(
         of files: RestoredFiles, in root: LabSurvey.Item, _ survey: LabSurvey, backups: Set<String>
     ) -> [Path] {
@@ -109,7 +111,8 @@ package struct Restoration: Sendable {
 
     /// Shortens a list of restored files: `/srv/album/1.jpg` and `/srv/album/2.jpg` may become `/srv/album`.
     ///
-    /// A drafted drill destroys the returned paths. Destroying a whole folder reveals any file that the restore misses.
+    /// `drillctl init` writes a drill whose fault deletes the returned paths. If the fault deletes the whole folder,
+    /// the drill also notices the files that the restore misses.
     ///
     /// - Parameter all: All files, whether they were restored or not.
     private static func widen(
@@ -129,9 +132,10 @@ package struct Restoration: Sendable {
         }
     }
 
-    /// Whether a folder counts as restored, which needs at least half of its files.
+    /// Whether a folder as a whole counts as restored, because at least half of its files were restored.
     ///
-    /// A drill will destroy such a folder. So a shared folder like `/srv`, or one with backups, never counts.
+    /// A generated drill will delete the folder. So the result is false for a folder that holds backups, and for one
+    /// that many programs share, such as `/srv`.
     private static func countsAsRestored(
         _ folder: String, restoredCount: Int, among all: [Path], backups: Set<String>
     ) -> Bool {
@@ -190,8 +194,10 @@ private struct RestoredFiles {
     /// Whether the section has replaced the data of a database server.
     func hasReplacedData(of server: LabSurvey.Item, hasKeptWrites: (LabSurvey.Item) -> Bool) -> Bool {
         for data in all where data.server == server.label {
-            // A restore undoes the writes made after the backup, and changes most files.
+            // A server was restored if it has lost the writes made after the backup, and most of its files have
+            // changed.
             if !hasKeptWrites(server), data.isMostlyNew(in: laterItems[data.id]) { return true }
+            // A restored file inside the server's data folder also shows a restore.
             let containsRestoredFile = putBack.contains { file in
                 file.place == data.place && file.path.hasPrefix("\(data.path)/")
             }
@@ -226,12 +232,13 @@ extension LabSurvey.Item {
     /// This item is the state at the time of the backup, and `new` is the state after the restore.
     fileprivate func isPutBack(as new: Self) -> Bool {
         guard let oldTrace = trace, let newTrace = new.trace else { return false }
-        let isRewrittenAllTheTime = isWhole || kind == .database
+        let isRewrittenAllTheTime = isRewrittenByProgram || kind == .database
         if isRewrittenAllTheTime {
             let wasDeletedAndCreatedAgain = oldTrace.born != newTrace.born
             return wasDeletedAndCreatedAgain
         }
-        // The backup is fresh, so a restore writes the same content again. An app would write new content.
+        // The backup was taken just before the restore. So a restored file was written, but has the same content.
+        // A file that an app has written would have new content.
         let wasWritten = oldTrace.written != newTrace.written
         let hasSameContent = facts["content"] == new.facts["content"] && rows == new.rows
         return wasWritten && hasSameContent

@@ -2,9 +2,9 @@
 package struct ServiceFile: Encodable, Sendable {
     package let machine: String
     let path: String
-    /// The file's top folder or claim, such as `/srv/album` or `claim shop/uploads`.
+    /// The outermost folder or the Kubernetes claim that holds the file, such as `/srv/album` or `claim shop/uploads`.
     ///
-    /// Messages group files by it.
+    /// Messages group the files by this name.
     let top: String
     let services: Set<String>
     /// Whether the services must be able to write to this path.

@@ -78,6 +78,6 @@ package struct Targets: Codable, Sendable {
         return has(database: part.database ?? program, on: server.place)
     }
 
-    /// Whether these targets name the database of a part, or include at least one file of the part.
+    /// Whether the targets include any of the data in `part`: its database, or at least one of its files.
     package func touches(_ part: LabData.Part) -> Bool { names(part) || part.files.contains(where: has) }
 }

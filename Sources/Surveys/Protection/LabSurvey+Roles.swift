@@ -77,9 +77,10 @@ extension LabSurvey {
         items(.server).filter { $0.about["primaryOf"] == group }
     }
 
-    /// Returns the new machine of a folder; nil if the folder has not moved.
+    /// Returns the machine that a folder has moved to; nil if it has not moved.
     ///
-    /// A folder has moved if all its files have followed a service to another machine.
+    /// A folder has moved if a service has left `machine` for another machine, and all files of the folder have
+    /// appeared there too.
     package func newHome(of folder: String, on machine: String, in later: LabSurvey) -> String? {
         guard let oldContents = namedContents(of: folder, on: machine) else { return nil }
         let earlier = itemsByID

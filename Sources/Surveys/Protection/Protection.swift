@@ -82,7 +82,7 @@ package struct Protection {
 
     /// Returns how many replicas must still follow the primary.
     ///
-    /// Each server on a `retired` machine lowers the number by one.
+    /// That is as many as before, minus one for each server whose machine may stay off (``retired``).
     private func requiredReplicaCount(of oldServers: [LabSurvey.Item]) -> Int {
         let retiredCount = oldServers.count { retired.contains($0.place) }
         return oldServers.count(where: \.follows) - retiredCount
