@@ -6,7 +6,7 @@ package struct SurveyComparison: Sendable {
     package private(set) var differences: [ItemFinding] = []
     /// The damaged items whose restore could not be checked, such as a file that is too large to read.
     package private(set) var unseen: [ItemFinding] = []
-    /// The findings that the case allows with `mayDiffer`.
+    /// The findings that the user has allowed, by listing them under the case's `mayDiffer` setting.
     package private(set) var declared: [ItemFinding] = []
     /// The losses that do not fail the case: logs, caches, backups and the data of an `emptyDir`.
     package private(set) var tolerated: [ItemFinding] = []
@@ -40,9 +40,9 @@ package struct SurveyComparison: Sendable {
     package let unread: [String]
     /// How many things of each sort were compared, such as `["table": 3, "row": 500]`.
     package private(set) var compared: [String: Int] = [:]
-    /// The labels of the damaged databases, volumes and folders, if none of them held any data.
+    /// The labels of the damaged databases, volumes and folders, if they were all empty before the fault.
     ///
-    /// Restoring an empty database proves nothing.
+    /// Restoring an empty database proves nothing. If any of them held data, this list is empty.
     package private(set) var emptyData: [String] = []
     /// The entries of `mayDiffer` that have allowed something.
     package private(set) var usedDeclarations: Set<String> = []
@@ -52,7 +52,9 @@ package struct SurveyComparison: Sendable {
     package private(set) var outdatedDeclarations: [String: [String]] = [:]
     /// The programs that could not be dumped before the fault.
     let failedDumps: [LabSurvey.Unread]
-    /// The labels of the servers that may lose their data, because `mayDiffer` names all their damaged files.
+    /// The labels of the servers that are allowed to lose their data.
+    ///
+    /// The user allows that by listing every damaged data file of the server under `mayDiffer`.
     private var declaredServers: Set<String> = []
     /// The items of the first survey that the second survey could not read, so it is unknown whether they still exist.
     private var unreadable: [LabSurvey.Item] = []
@@ -114,9 +116,10 @@ package struct SurveyComparison: Sendable {
 
     /// Adds a finding for each replica, subscription, WAL archive and certificate that no longer works.
     ///
-    /// A quiet run never excuses these findings.
+    /// These findings count even if the same thing stops working in a quiet run.
     package mutating func addProtection(from before: LabSurvey, to after: LabSurvey) {
-        // A machine counts as retired if it differs, and the user has allowed that with `mayDiffer`.
+        // With `mayDiffer`, the user can allow a machine to stay off. Replicas on such a retired machine may be
+        // missing.
         let declaredMachines = declared.filter { $0.item.kind == .machine }
         let retired = Set(declaredMachines.map(\.item.place))
         add(Protection(before: before, after: after, retired: retired).findings)
@@ -148,7 +151,9 @@ package struct SurveyComparison: Sendable {
 
     /// Whether the lab may have caused every difference by itself; false if there are no differences.
     ///
-    /// Rows can always expire by themselves. Any other difference may be chance only if the case has not touched the item.
+    /// The lab may have caused a difference in two situations:
+    /// - Only rows, keys or lines differ. For example, an app deletes expired sessions.
+    /// - Nothing proves that the case has changed the item.
     package var mayBeChance: Bool {
         guard !differences.isEmpty else { return false }
         return differences.allSatisfy { finding in
@@ -159,7 +164,9 @@ package struct SurveyComparison: Sendable {
     /// Whether the second survey could not read some items of the first, so it is unknown whether they still exist.
     package var isIncomplete: Bool { !unreadable.isEmpty }
 
-    /// Whether there is a finding that a quiet run might still explain.
+    /// Whether any item differs, or could not be checked.
+    ///
+    /// An unchecked item does not count if the only reason is that too much of it changes by itself.
     package var hasFindings: Bool { !differences.isEmpty || !unseen.allSatisfy(\.isMasked) }
 
     /// Whether a problem may go away after a wait, for example because a service is still starting.
@@ -168,7 +175,9 @@ package struct SurveyComparison: Sendable {
     /// Whether every difference may go away after a wait, for example because a service is still starting.
     package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
-    /// This comparison without the checks that apply only to manifests with `schema: 4` or later.
+    /// A copy of this comparison for an older manifest, whose format version (`schema`) is below 4.
+    ///
+    /// Older manifests have milder rules. For example, a changed file outside the data folders does not count.
     package var withoutExtras: SurveyComparison {
         var older = self
         older.differences.removeAll(where: \.isExtra)
@@ -203,13 +212,15 @@ extension SurveyComparison {
         findOutdatedDeclarations(in: before, impact)
         compareItems(of: SurveyPair(before: before, after: after, impact: impact))
         findLostCachesAndBackups(impact)
+        // Folders in which too many damaged files could not be compared, because such files come and go by themselves.
         add(impact.maskedFolders)
+        // Replicas that have become a second primary server.
         add(before.secondPrimaries(in: after))
         findChangedPackageFiles(in: after, impact.history)
         findUnreadFiles(in: before)
     }
 
-    /// Sorts the findings so that the most important come first.
+    /// Adds details to the differences, and then sorts the findings so that the most important come first.
     private mutating func rankFindings(from before: LabSurvey, to after: LabSurvey, _ impact: Impact) {
         differences.addDetails(from: before, to: after, impact)
         differences = differences.mostTellingFirst
@@ -218,8 +229,9 @@ extension SurveyComparison {
 
     /// Stores in ``touched`` the items that the case has certainly changed.
     private mutating func recordTouchedItems(_ impact: Impact) {
-        let surelyHit = differences.map(\.item).filter(impact.isSurelyHit)
-        touched = impact.history.afterFault.changedPackageFiles.union(surelyHit.map(\.id))
+        let certainlyDamagedItems = differences.map(\.item).filter(impact.isSurelyHit)
+        let changedPackageFileIDs = impact.history.afterFault.changedPackageFiles
+        touched = changedPackageFileIDs.union(certainlyDamagedItems.map(\.id))
     }
 }
 
@@ -229,7 +241,8 @@ extension SurveyComparison {
     /// Looks for each item of the first survey in the second survey, and records the results.
     private mutating func compareItems(of surveys: SurveyPair) {
         let itemsByKind = Dictionary(grouping: surveys.before.items, by: \.kind)
-        // `allCases` lists servers and tables before files. `compareServerFile` needs their results.
+        // The order matters: `allCases` lists servers and tables before files. A server's missing file only counts as
+        // lost if there is a problem with the server's data, so that data must be compared first.
         for kind in LabSurvey.Kind.allCases {
             for old in itemsByKind[kind, default: []] {
                 // Caches and backups are compared later, and only by their file names.
@@ -246,7 +259,9 @@ extension SurveyComparison {
     private mutating func check(_ old: LabSurvey.Item, in surveys: SurveyPair) {
         let impact = surveys.impact
         let new = impact.last[old.id]
-        if impact.excuses(old) {
+        // For example, a rebuilt machine does not have to get its old SSH host key back.
+        let needsNoRestore = impact.excuses(old)
+        if needsNoRestore {
             recordAsChangingByItself(old)
         } else if impact.alsoDisappearsInQuietRuns(old) {
             recordAsChangingByItself(old)
@@ -266,8 +281,9 @@ extension SurveyComparison {
 
     /// Records an item that the second survey does not contain.
     private mutating func recordMissing(_ old: LabSurvey.Item, in surveys: SurveyPair) {
-        let mayOnlyBeUnread = surveys.after.mayLack(old, unlike: surveys.before)
-        if mayOnlyBeUnread {
+        // The item may still exist, for example a table in a database that the second survey could not read.
+        let mayBeHiddenByReadError = surveys.after.mayLack(old, unlike: surveys.before)
+        if mayBeHiddenByReadError {
             if !allows(old) { unreadable.append(old) }
             return
         }
@@ -296,10 +312,9 @@ extension SurveyComparison {
         }
         guard !old.isOutsideDataFolders else { return }
         // A server may delete its own files. That is no loss if the server still returns the same data.
-        let wasServerAsked = impact.last[server.id] != nil
-        if !wasServerAsked || hasDifference(inDataOfServer: old.server) {
-            add(ItemFinding(item: old, changes: [.gone]))
-        }
+        let isServerInSecondSurvey = impact.last[server.id] != nil
+        let returnsSameData = isServerInSecondSurvey && !hasDifference(inDataOfServer: old.server)
+        if !returnsSameData { add(ItemFinding(item: old, changes: [.gone])) }
     }
 
     private func hasDifference(inDataOfServer label: String?) -> Bool {
@@ -310,7 +325,8 @@ extension SurveyComparison {
     private mutating func compareRemainingServerFile(
         _ old: LabSurvey.Item, with new: LabSurvey.Item, of server: LabSurvey.Item
     ) {
-        // A file of a server with a dump command may hold a private key. So it is checked even outside the data folders.
+        // Items outside the data folders are skipped, with one exception: the files of a server whose data is read with
+        // a dump command. One of those files may be the server's private key.
         let mayContainKey = old.kind == .file && server.isDumped
         if old.isOutsideDataFolders, !mayContainKey { return }
         let changesOfQuietRuns = churn.changes[old.id] ?? Churn.Changes()
@@ -332,9 +348,9 @@ extension SurveyComparison {
         }
 
         declared.append(ItemFinding(item: old, changes: changes, rewrite: comparison.rows?.rewrite))
-        // If only a property such as the mode has changed, the report must still say whether the content is restored.
-        let hasOtherContent = changes.contains { Self.contentAspects.contains($0.aspect) }
-        if !hasOtherContent { recordUnchanged(withoutAllowedChanges, impact) }
+        // A file may have an allowed new mode, but the same content. The report can then still list it as restored.
+        let hasContentChanged = changes.contains { Self.contentAspects.contains($0.aspect) }
+        if !hasContentChanged { recordUnchanged(withoutAllowedChanges, impact) }
     }
 
     private static let contentAspects: Set<Aspect> = [
@@ -364,16 +380,19 @@ extension SurveyComparison {
         guard let updatedColumns = result.rows?.rewrite?.columns, allows(.values, of: item) else {
             return result
         }
-        // `mayDiffer` allows updates in this table. Key columns such as `id` are still compared, to find deleted rows.
+        // The user has allowed new values in this table, so ignore the updated columns. The other columns, such as
+        // `id`, are still compared, so a deleted row is still noticed.
         return result.alsoIgnoring(updatedColumns.map(Aspect.column))
     }
 
-    /// Lists what to look up in `mayDiffer`: each aspect that has changed, such as a file's mode, and all table columns.
+    /// Returns the aspects of an item, such as its mode or a column, that the user may have listed under `mayDiffer`.
+    ///
+    /// The result has each aspect that has changed. For a table, it also has every column.
     private static func aspectsToLookUp(for changes: [ItemChange], of item: LabSurvey.Item) -> [Aspect] {
         var aspects: [Aspect] = []
         for change in changes {
             aspects.append(change.aspect)
-            // If a file's content may differ, its lines may differ too.
+            // A file that may get new content must still keep its old lines, unless `mayDiffer` allows other lines too.
             if change.aspect == .content { aspects.append(.lines) }
         }
         return aspects + (item.columns ?? []).map(Aspect.column)
@@ -383,6 +402,7 @@ extension SurveyComparison {
     private mutating func recordChanged(_ comparison: ItemComparison, changes: [ItemChange], _ impact: Impact)
     {
         let old = comparison.old
+        // Compare again without the columns that change by themselves, such as `updated_at`.
         let inStableColumns = comparison.ignoringChangingColumns
         if Self.isExplainedByPushes(inStableColumns, impact) {
             allowances.append(
@@ -391,7 +411,8 @@ extension SurveyComparison {
             return recordUnchanged(inStableColumns, impact)
         }
         var finding = ItemFinding(item: old, changes: changes)
-        finding.isInChangingColumns = inStableColumns.rows?.lost == 0
+        let areStableColumnsIntact = inStableColumns.rows?.lost == 0
+        finding.isInChangingColumns = areStableColumnsIntact
         finding.rewrite = comparison.rows?.rewrite
         add(finding)
     }
@@ -414,7 +435,8 @@ extension SurveyComparison {
         noteAcceptedRowChanges(of: comparison, impact)
         // Rows that change by themselves were ignored. If too many were ignored, damage could go unnoticed.
         if let tooManyIgnoredRows = comparison.masked {
-            if impact.hasHit(old) { return add(tooManyIgnoredRows, in: old) }
+            let wasDamagedByCase = impact.hasHit(old)
+            if wasDamagedByCase { return add(tooManyIgnoredRows, in: old) }
             allowances.append(
                 "In `\(old.label)`, \(tooManyIgnoredRows.words). Damage to them is not noticed.")
         }
@@ -428,14 +450,15 @@ extension SurveyComparison {
             allowances += rowsOrLines.allowances.map { $0.words(for: old) }
         }
         let areAllLinesIgnored = comparison.ignoring.aspects.contains(.lines)
+        // Rows may be gone for a harmless reason, as expired sessions are. The user is still told about them.
         if !areAllLinesIgnored, let loss = comparison.goneRows { excuse(loss, of: old, impact) }
     }
 
     /// Records a damaged item as restored, unless too little of it could be compared.
     private mutating func recordWhetherRestored(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
-        if let doubt = comparison.doubt { return add(ItemFinding(item: old, doubt: doubt)) }
-        // A folder may be back without its files, so those files are checked one by one.
+        if let whyUnchecked = comparison.doubt { return add(ItemFinding(item: old, doubt: whyUnchecked)) }
+        // An ordinary folder may exist again and still be empty. So its files are listed as restored, not the folder.
         if !old.isFolderOfSeparateItems { back.append(old) }
         if impact.hasLostModificationTime(comparison) { retimed.append(old) }
     }
@@ -453,6 +476,7 @@ extension SurveyComparison {
             if isOnlyWarning {
                 tolerated.append(loss.finding)
             } else {
+                // This loss is serious, or the user has listed it under `mayDiffer`. `add` handles both.
                 add(loss.finding)
             }
         }
@@ -477,7 +501,7 @@ extension SurveyComparison {
 
     /// Adds a finding for each machine whose files the first survey could not read.
     ///
-    /// On such a machine, it is not known which files the case has hit.
+    /// On such a machine, it is not known which files the case has damaged.
     private mutating func findUnreadFiles(in before: LabSurvey) {
         for failure in before.unread {
             let concernsFiles = failure.kinds.contains(.file)
@@ -488,9 +512,10 @@ extension SurveyComparison {
         }
     }
 
-    /// Finds the outdated entries of `mayDiffer`.
+    /// Finds the entries of `mayDiffer` (the differences that the user allows) that are outdated.
     ///
-    /// An entry for a server's data files is outdated once a dump can check that data.
+    /// A user may have listed a server's data files there, because the survey could not check them. If the survey now
+    /// reads that server's data with a dump command, the entry is outdated.
     private mutating func findOutdatedDeclarations(in before: LabSurvey, _ impact: Impact) {
         let serversCheckedByDump = before.items(.server).filter { $0.isDumped && !allowed.cover($0) }
         for server in serversCheckedByDump {
@@ -499,7 +524,7 @@ extension SurveyComparison {
             guard !entries.isEmpty else { continue }
             outdatedDeclarations[server.label] = entries.sorted()
             usedDeclarations.formUnion(entries)
-            // The entries are outdated, but they still allow the loss.
+            // Outdated `mayDiffer` entries still apply. If they name every damaged file, the server may lose its data.
             let mayLoseItsData = damagedFiles.allSatisfy(allowed.cover)
             if mayLoseItsData { declaredServers.insert(server.label) }
         }
@@ -513,7 +538,9 @@ extension SurveyComparison {
         for finding in findings { add(finding) }
     }
 
-    /// Puts a finding into the one list that says what it means for the verdict.
+    /// Adds a finding to exactly one list, such as ``differences`` or ``tolerated``.
+    ///
+    /// The list decides how the finding affects the verdict.
     private mutating func add(_ finding: ItemFinding) {
         let isCertainDifference = finding.doubt == nil
         let hasNoKnownChange = finding.changes.isEmpty
@@ -549,7 +576,7 @@ extension SurveyComparison {
 
     /// Records a loss that also happens in a quiet run, and so does not fail the case.
     ///
-    /// Only damaged items are recorded. Items named in `mayDiffer` are skipped.
+    /// Nothing is recorded if the case has not damaged the item, or if the user has listed the item under `mayDiffer`.
     private mutating func excuse(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
         guard impact.hasHit(item), !allows(item) else { return }
         excused.append(ItemFinding(item: item, changes: [loss]))
@@ -561,10 +588,12 @@ extension SurveyComparison {
     private mutating func allows(_ finding: ItemFinding) -> Bool {
         let item = finding.item
         if allows(item) { return true }
-        // An empty `changes` means that the content was not checked. Treat that as changed content.
+        // A finding without changes is about content that could not be checked. `mayDiffer` must then allow other
+        // content.
         let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
         if aspects.allSatisfy({ allows($0, of: item) }) { return true }
-        // A large table's values were never read. `mayDiffer` can accept that by allowing `.values`.
+        // In a large table, the rows were only counted, so their values are unchecked. The user can accept that with a
+        // `mayDiffer` entry such as `db: only values of table events`.
         let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
         return isLargeTable && allows(.values, of: item)
     }

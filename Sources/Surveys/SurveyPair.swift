@@ -46,8 +46,10 @@ struct SurveyPair {
         if item.kind != .machine, stoppedMachines.contains(item.place) { return true }
         guard let parentID = item.parentID else { return false }
         let isParentGone = impact.last[parentID] == nil
-        // A lost cache or backup folder may cause only a warning. So its files still need their own findings.
-        return isParentGone && impact.first[parentID]?.looksLikeCacheOrBackup != true
+        // Normally, the finding for a lost folder covers its files too. But a lost cache or backup folder may cause
+        // only a warning, which could hide an important file in it. So each such file gets its own finding.
+        let isParentCacheOrBackup = impact.first[parentID]?.looksLikeCacheOrBackup == true
+        return isParentGone && !isParentCacheOrBackup
     }
 
     /// Returns an item's folder if that folder has grown too large to list file by file; otherwise nil.
@@ -56,9 +58,10 @@ struct SurveyPair {
         else {
             return nil
         }
-        let wasCounted = impact.first[parent.id]?.count != nil
-        let isCounted = parent.count != nil
-        return isCounted && !wasCounted ? parent : nil
+        // A folder has a `count` only if it has too many files to list.
+        let wasTooLarge = impact.first[parent.id]?.count != nil
+        let isTooLarge = parent.count != nil
+        return isTooLarge && !wasTooLarge ? parent : nil
     }
 
     /// Whether a new file in the same folder has the content of a missing file.

@@ -1,6 +1,8 @@
 import Foundation
 
-/// A request to survey one place, with the command that runs the readers there.
+/// A request to survey one part of the lab, such as a machine.
+///
+/// It is sent as JSON to a Python program, which reads the services and the data there.
 package struct SurveyRequest: Encodable, Sendable {
     /// A Python function in `Sources/Python/survey` that reads one program or one part of a machine.
     package enum Reader: String, Encodable, Sendable {
@@ -34,7 +36,7 @@ package struct SurveyRequest: Encodable, Sendable {
         }
     }
 
-    /// What the readers are told about an item that was already found, such as a server and its port.
+    /// An item that was found earlier, such as a server, in the form in which it is sent to the Python program.
     private struct Known: Encodable {
         let place: String
         let kind: LabSurvey.Kind
@@ -76,7 +78,8 @@ package struct SurveyRequest: Encodable, Sendable {
     package var isForChange = false
     /// The paths of the files that Ansible has installed.
     ///
-    /// They are settings, not data. So a very large folder's file count and checksums leave them out.
+    /// A very large folder is compared only by its file count and checksums. These files are left out of both, because
+    /// they are settings and not data.
     package var settings: Set<String> = []
     private var servers: [Known] = []
     private var earlier: [Known]?
@@ -108,7 +111,8 @@ package struct SurveyRequest: Encodable, Sendable {
     /// Whether an item of the first survey, such as a server, must be passed to every later request.
     private static func isNeededByEveryRequest(_ item: LabSurvey.Item) -> Bool {
         let isPortWithTLS = item.certificates != nil
-        // Only Kubernetes Secrets have `isExtra` set, so any other secret is in Vault.
+        // The kind `.secret` is used for both Vault and Kubernetes. The flag `isExtra` tells them apart: a Kubernetes
+        // Secret has it, and a secret in Vault does not.
         let isSecretOfVault = item.kind == .secret && !item.isExtra
         return [.server, .claim, .firewall].contains(item.kind) || isPortWithTLS || isSecretOfVault
     }

@@ -4,7 +4,7 @@
 struct TableChanges {
     /// The old values of the columns that identify a row, such as `id`.
     ///
-    /// If no updated row was found, it holds all compared columns.
+    /// These columns are found by matching updated rows. If no row could be matched, all compared columns are the key.
     let key: Cells
     /// The numbers of the rows whose value has changed, by the name of the column.
     ///
@@ -93,6 +93,7 @@ private struct KeySearch {
 
     /// Tries possible keys, and keeps the best one.
     mutating func run() {
+        // Try each column alone. Then try the first two columns together, and the first three.
         for column in columns { tryKey([column]) }
         for length in 2...3 { tryKey(Array(columns.prefix(length))) }
         let areRowsStillMissing = pairs.count < missingRows.count
@@ -104,7 +105,8 @@ private struct KeySearch {
     private mutating func tryUnchangedColumnsAsKey() {
         let changedColumns = old.columns(changedIn: new)
         let unchangedColumns = columns.filter { !changedColumns.contains($0) }
-        // If over 90% of the rows have changed, the key need not be unique. It must then include the first column.
+        // A key must normally be unique. The exception is an update of nearly every row (over 90%), as in a migration.
+        // Duplicate keys are then accepted, provided that the first column, usually the id, is unchanged.
         let haveNearlyAllChanged = 10 * unchangedRowCount < oldRowCount
         let hasFirstColumn = unchangedColumns.first == columns.first
         tryKey(unchangedColumns, mayRepeat: hasFirstColumn && haveNearlyAllChanged)

@@ -6,7 +6,7 @@ struct Trace: Codable, Sendable, Equatable {
     var born: Int
     /// A number that changes with every change of the file.
     ///
-    /// It is nil for a folder if each file in the folder has its own trace.
+    /// It is nil for an ordinary folder, whose files are surveyed one by one.
     var written: Int?
     var size: Int?
     /// The modification time, in nanoseconds since 1970.
@@ -15,7 +15,8 @@ struct Trace: Codable, Sendable, Equatable {
     var isOpen: Bool?
     /// The pair `[born, written]` for each file in a folder, by the file's name.
     ///
-    /// It is recorded if a program rewrites the folder, as a database does. In a cache or a backup, each pair is left empty.
+    /// It is recorded for a folder that a program keeps rewriting, such as a database's data folder. For a cache or a
+    /// backup, only the file names matter, so each value is `[]`.
     var files: [String: [Int]]?
     /// The names of the files that a process has open for writing.
     var openFiles: Set<String>?
@@ -42,9 +43,11 @@ struct Trace: Codable, Sendable, Equatable {
 
     /// Whether the traced file or folder itself was deleted and created again.
     private func isItselfCreatedAgain(in later: Trace) -> Bool {
-        let isFolderOfSeparateItems = written == nil
-        // Ignore `born` for such a folder: an overlay file system creates the folder again at the first write in it.
-        return !isFolderOfSeparateItems && born != later.born
+        // Only an ordinary folder, whose files are surveyed one by one, has no `written`.
+        let isOrdinaryFolder = written == nil
+        // An overlay file system copies a folder at the first write in it. The folder then looks new although nobody
+        // has deleted it, so an ordinary folder never counts as created again.
+        return !isOrdinaryFolder && born != later.born
     }
 
     /// The names of the files that have changed since this trace.
@@ -61,7 +64,7 @@ struct Trace: Codable, Sendable, Equatable {
     /// A file must have lost more than half of its size. A folder must have lost files and gained none.
     func isCutDown(in later: Trace) -> Bool {
         let isFolder = files != nil && later.files != nil
-        // A healthy program normally writes a new file when it deletes an old one.
+        // A healthy program replaces old files with new ones. So a folder that has only lost files is suspicious.
         if isFolder { return later.names.isStrictSubset(of: names) }
         return (later.size ?? 0) < (size ?? 0) / 2
     }
