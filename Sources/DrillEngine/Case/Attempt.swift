@@ -28,15 +28,19 @@ struct Attempt: Sendable {
         verdict = Ruling.verdict(on: record)
         // An interrupted case says nothing about the runbook, so nothing more is read or tested.
         guard record.cutOff == nil else { return }
-        // Logs may quote a backup of production. They are then only read on request.
+        // If the case restores a backup of production, the logs may contain real data. Then read them only if the user
+        // has asked to see that output.
         let wantsLogs = !record.withholdsOutput || lab.backupOutput.isWanted
         if hasRunWithoutPassing, wantsLogs { logs = await lab.system.lastLogs() }
-        // Judging again may need another sandbox, so a clean pass skips it.
+        // A failure or a warning may be due to data that changes by itself. Finding that out may need another sandbox,
+        // so it is skipped if the case has passed without warnings.
         let hasPassedCleanly = verdict.result == .passed && verdict.warnings == nil
         if !hasPassedCleanly { await judgeAgainWithoutHarmlessDifferences() }
     }
 
-    /// Whether the case has run, but has not passed; false if its sandbox was refused.
+    /// Whether the case has run, but has not passed.
+    ///
+    /// It is false if the case never began, for example because its sandbox was not isolated.
     private var hasRunWithoutPassing: Bool { verdict.result != .passed && lab.draft.refusal == nil }
 
     /// Computes the verdict again, ignoring harmless differences such as a new time of the last login.
@@ -52,7 +56,7 @@ struct Attempt: Sendable {
         verdict = Ruling.verdict(on: record)
     }
 
-    /// Runs one attempt at a drill's case; `body` calls the phases.
+    /// Runs a drill's case once; `body` calls its phases, such as `inject` and `confirm`.
     ///
     /// - Parameter earlier: An earlier attempt at the same case. The new attempt replaces it in the evidence.
     init(
@@ -101,7 +105,10 @@ struct Attempt: Sendable {
         let usesRealBackups = verdict.backups != nil
         let isSectionAlteredOnPurpose = verdict.mutation != nil
         let wasInterrupted = record.cutOff != nil
-        if !usesRealBackups, !isSectionAlteredOnPurpose, !wasInterrupted {
+        // The record lets a user judge the case again later. That is only useful if the real section ran without an
+        // interruption. A record of a case with production's backups may contain real data, so it is never saved.
+        let shouldSaveRecord = !usesRealBackups && !isSectionAlteredOnPurpose && !wasInterrupted
+        if shouldSaveRecord {
             do { try evidence.keep(record: record) } catch {
                 verdict.note("The case's record was not kept: \(error).")
             }
@@ -124,7 +131,7 @@ struct Attempt: Sendable {
 
     /// Replaces a long reason with its brief form, and writes the full reason to the journal.
     ///
-    /// A lab without probes keeps the long reason.
+    /// This is only done for a lab that a manifest describes (a `ProbedSystem`). Other labs keep the long reason.
     private func shortenReason(of verdict: inout Verdict) {
         guard lab.system is any ProbedSystem else { return }
         let journal = evidence.journal
@@ -143,7 +150,8 @@ extension CaseRun {
     /// `body` calls the phases in their order. If the case is interrupted, its verdict is unproven. If it does not pass, the
     /// machines' logs are saved in its journal.
     ///
-    /// `draft` may refuse the sandbox, for example if it is not isolated. The case is then unproven, and `body` is skipped.
+    /// `draft` holds the results of the checks before the case, such as the isolation test. If one of them has failed,
+    /// `body` is skipped and the case is unproven.
     public static func run(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft,
         _ body: @Sendable (CaseRun) async throws -> Void

@@ -84,7 +84,8 @@ final class BackupOutput: Sendable {
         for effect in verdict.change?.effects ?? [] { add("\(effect.sign) \(effect.what)  \(effect.detail)") }
         for note in verdict.notes ?? [] { add("note: \(note)") }
         for warning in verdict.warnings ?? [] { show("warning: \(warning)") }
-        // If the reason contains the placeholder `withheld`, a phase has already shown the real error.
+        // A phase that shows an error to the user stores only the placeholder `withheld` in the reason. Printing that
+        // reason would add nothing.
         let isReasonAlreadyShown = verdict.reason.contains(CaseRecord.withheld)
         if verdict.result != .passed, !isReasonAlreadyShown {
             show("\(verdict.result.rawValue): \(verdict.reason)")

@@ -5,9 +5,10 @@ import Operator
 
 /// Everything that the phases work with: the lab, the clients that write to it, and the evidence.
 struct CaseLab: Sendable {
-    /// The round of a case that is running; most cases have only one round.
+    /// Which round of a case is running; most cases have only one.
     ///
-    /// With two rounds, the first is a drill that is not judged. The second repeats the fault, or applies a change.
+    /// Some cases begin with an extra fault and recovery, which only prepares the lab. That is the first round. The
+    /// second round is the one that gets the verdict: it injects the fault again, or it applies a change.
     enum Round { case only, first, second }
 
     var system: any SystemUnderTest
@@ -19,7 +20,7 @@ struct CaseLab: Sendable {
     let newRecord: CaseRecord
     private(set) var round: Round
     private(set) var clients: LedgerClients
-    /// Supplies quiet runs, which show what changes in the lab by itself; nil for a fidelity gate or a lab without surveys.
+    /// Supplies quiet runs, which show what changes in the lab by itself; nil if no surveys are compared.
     var quietRuns: QuietRuns?
     let host: HostWatch
     let probing = Probing()
@@ -32,7 +33,9 @@ struct CaseLab: Sendable {
     private let unlearnedSecrets: FolderChanges
     private let secrets: [String: String]
 
-    /// Begins a case in the run's evidence, with an unproven verdict that remains if the case is interrupted.
+    /// Prepares a case, and writes a temporary `unproven` verdict to the evidence.
+    ///
+    /// If the case is interrupted, that verdict remains.
     ///
     /// - Parameter earlier: An earlier attempt at the same case, which this attempt replaces in the evidence.
     init(
@@ -69,8 +72,9 @@ struct CaseLab: Sendable {
         record.ledger.slowStores = system.stores.slow
         record.host.isEmulating = record.draft.sandbox.accelerator == Accelerator.emulation.rawValue
         record.draft.started = earlier?.verdict.started ?? record.draft.started
-        let isFidelityGate = record.draft.kind == .gate
-        if system.stores.names.isEmpty, !isFidelityGate {
+        // A `.gate` only checks that a healthy lab is like production, so it needs no store.
+        let needsStore = record.draft.kind != .gate
+        if system.stores.names.isEmpty, needsStore {
             record.draft.hasNoStore = true
             let hasMachines = !(system.sandbox.provider is NoMachines)
             if hasMachines { record.draft.note("The lab has no store, so no loss of writes was measured.") }

@@ -1,6 +1,8 @@
 import Evidence
 
-/// The names under which a case, a fidelity gate or an applied change appears in progress messages and in its verdict.
+/// The names that identify a case in progress messages and in its verdict.
+///
+/// An applied change and a `FidelityGate` (a check that the lab is like production) have such a label too.
 struct CaseLabel: Sendable {
     let drill: String
     let name: String
@@ -13,7 +15,7 @@ struct CaseLabel: Sendable {
 }
 
 extension CaseLabel {
-    /// Makes the label of a fidelity gate or of an applied change.
+    /// Makes the label for something that is not a drill, such as an applied change.
     ///
     /// The verdict shows `drill` as its drill, and `name` as its case. Progress messages show only `drill`.
     init(_ kind: Verdict.Kind, drill: String, name: String, say: @escaping @Sendable (String) -> Void) {

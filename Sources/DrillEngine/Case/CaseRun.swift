@@ -8,7 +8,9 @@ import Runbooks
 public actor CaseRun {
     nonisolated let runner: PhaseRunner
     nonisolated let plan: DrillPlan
-    /// Records that a person does the recovery; set by `leaveToAPerson(_:)`, and run before the next phase.
+    /// A pending phase, which records that a person recovers the lab by hand.
+    ///
+    /// `leaveToAPerson(_:)` sets it. It runs once, just before the next phase.
     private var handOver: HandOver?
     /// The scenario that was passed to `steadyState(of:)`, which later phases need too.
     private var scenario: Scenario?
@@ -23,6 +25,7 @@ public actor CaseRun {
     /// Starts the clients, brings the lab into the state in which the case begins, and checks that it is healthy.
     public func steadyState(of scenario: Scenario) async throws {
         self.scenario = scenario
+        // `FirstStrike` does nothing unless the case's fault strikes twice. It then runs the first fault and recovery.
         try await run(
             OpenRealBackups(scenario: scenario), FirstSurvey(scenario: scenario, plan: plan),
             FirstStrike(scenario: scenario, plan: plan), Steady(scenario: scenario))
@@ -59,6 +62,8 @@ public actor CaseRun {
     /// Differences between the surveys do not make this method throw. They are judged at the end of the case, because some
     /// data changes by itself.
     public func checkLedger() async throws {
+        // `AskAfterRecovery` checks the answers to clients' requests. `SaveAgain` checks that scheduled jobs still
+        // work.
         try await run(
             ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
             Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain())
@@ -76,7 +81,8 @@ public actor CaseRun {
 
     /// Lets a person recover the lab; call it in place of `followSection(of:)`.
     ///
-    /// Unlike the section, the person does not have to print a notice about lost writes.
+    /// A scenario may require the runbook to print a message about lost writes. That is not checked when a person does
+    /// the recovery.
     public func leaveToAPerson(_ scenario: Scenario) {
         useFinalCheck(of: scenario)
         handOver = HandOver(scenario: scenario, moment: runner.lab.now)

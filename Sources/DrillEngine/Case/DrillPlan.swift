@@ -38,15 +38,18 @@ public struct DrillPlan: Sendable {
     public var mutation: String?
     /// What makes this case harder than usual, such as a fault that strikes twice; nil for an ordinary case.
     var variant: NightVariant?
-    /// The number of the one step after which the operator starts the section over.
+    /// The number of the step after which the operator stops, and begins the section again at step 1.
     ///
-    /// It is nil unless `BreakSearch` is trying one step after another.
+    /// It is usually nil. If starting over has made a case fail, `BreakSearch` sets it to one step after another, to
+    /// find the step that is to blame.
     var onlyBreak: Int?
     /// The case's name as the profile declares it; `caseName` may differ, for example in a harder variant of the case.
     let declaredName: String
     /// Remarks from checking the runbook's text before the drill; they are copied to the verdict.
     package var notes: [String] = []
-    /// Warnings that production would miss a goal, even if this case passes.
+    /// Warnings about production that apply even if this case passes.
+    ///
+    /// For example, production may take backups too rarely to stay within the allowed loss.
     package var warnings: [String] = []
     /// The folder in which the case's record is saved as JSON, for this project's own tests; nil if it is not saved.
     var recordings: String?

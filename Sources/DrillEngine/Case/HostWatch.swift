@@ -96,11 +96,12 @@ final class HostWatch: Sendable {
     static func delay(in span: ClosedRange<Double>, queued: Double, share: Double, isOwnLoad: () -> Bool)
         -> Delay?
     {
-        // A span normally lasts a second, plus the time in the queue. If it is much longer, this process was paused.
+        // Samples are one second apart, plus the time that the thread waits for a processor (`queued`). If the gap is
+        // much longer than that, this process was paused.
         let secondsOutsideQueue = span.upperBound - span.lowerBound - queued
         let wasPaused = secondsOutsideQueue > pauseSeconds
         if wasPaused { return Delay(span: span, share: 0) }
-        // A pause also makes `share` low, so pauses are ruled out first.
+        // The process was not paused. So a small share of a processor means overload, by the host or by the sandbox.
         let isStarvedByHost = share < starvingShare && !isOwnLoad()
         return isStarvedByHost ? Delay(span: span, share: share) : nil
     }
@@ -129,7 +130,9 @@ final class HostWatch: Sendable {
         return nanoseconds / 1e9
     }
 
-    /// Works for a hundredth of a second, and returns which share of the time this thread had a processor.
+    /// Measures which share of one processor this thread gets, from 0 to 1.
+    ///
+    /// It spins until it has used 10 ms of processor time. If that takes 40 ms of real time, the share is 0.25.
     private static func shareOfProcessor() -> Double {
         func processorSeconds() -> Double {
             var time = timespec()

@@ -22,7 +22,7 @@ struct SectionPlayer: Sendable {
     let say: @Sendable (String) -> Void
     /// The values for the `<placeholders>` in the section's commands, by name.
     var bindings: [String: String] = [:]
-    /// Wrong values that the simulated operator types, by the secret's name.
+    /// Wrong values that the simulated operator types in place of secrets, by the secret's name; only tests set this.
     var slips: [String: String] = [:]
     /// Where the steps' output goes if it may quote a backup of production; if nil, the output goes to the journal.
     var backupOutput: BackupOutput?
@@ -78,7 +78,10 @@ struct SectionPlayer: Sendable {
         try journal.record(entry(for: event))
     }
 
-    /// Makes the simulated operator, who types each secret, or its wrong value from `slips`.
+    /// Makes the simulated operator, who types secrets at prompts.
+    ///
+    /// A test can simulate a typing mistake: if `slips` has a value for a secret, the operator types that value
+    /// instead.
     private func simulatedHuman() throws -> SimulatedHuman {
         do {
             return try SimulatedHuman(
@@ -120,7 +123,8 @@ struct SectionPlayer: Sendable {
     ///
     /// Returns nil if the runbook may be to blame. The step then counts as an ordinary failed step.
     private static func objection(toManualStep error: any Error, at step: ManualAction) -> Objection? {
-        // A check before the step, such as `beforeTouchingMachines`, has already chosen the result.
+        // An `Objection` already says how the case ends, so pass it on. For example, `beforeTouchingMachines` throws
+        // one.
         if let objection = error as? Objection { return objection }
         return ending(ofManualStep: error, at: step).map { Objection($0, cause: .section) }
     }
@@ -139,16 +143,18 @@ struct SectionPlayer: Sendable {
         let isNewMachine = step == .replace
         switch error {
         case let error as MachineError:
-            // The runbook is to blame if it switches on a machine that is lost for good.
+            // The runbook is to blame only if it tries to switch on a machine whose disk the fault has destroyed.
             return !error.isLostForGood
         case let error as ControlError:
-            // The runbook may have left an old machine unable to boot, but not a new one.
+            // If an existing machine does not boot, an earlier runbook step may have broken it. A replacement machine
+            // is untouched, so the runbook cannot have broken that one.
             let mayBeBrokenByRunbook = error.guestDidNotComeUp && !isNewMachine
             return !mayBeBrokenByRunbook
         case is WaitError, is BoundaryError:
             return true
         case is DrillError:
-            // On a new machine, this error means that this program could not install the operator's SSH key.
+            // When a machine is replaced, this error means that this program could not install the operator's SSH key.
+            // In any other manual step, the runbook may have caused the error.
             return isNewMachine
         default:
             return false
@@ -176,7 +182,9 @@ struct SectionPlayer: Sendable {
         }
     }
 
-    /// Whether the last step was cut off by the drill's `stepTimeout`; always false for a lab without probes.
+    /// Whether the last step was stopped because it ran longer than the drill's `stepTimeout`.
+    ///
+    /// That setting is in the manifest. So the result is false unless a manifest describes the lab (a `ProbedSystem`).
     private func hasHitStepTimeout(_ outcome: SectionOutcome) -> Bool {
         outcome.steps.last?.hasExpired == true && system is any ProbedSystem
     }
@@ -231,7 +239,8 @@ extension JournalEntry {
                 .stepStarted(.init(line: line, role: StepRole(role), command: command))
             case .humanAnswered(let line, let prompt, let secret):
                 .humanAnswered(.init(line: line, prompt: prompt, gave: secret))
-            // A manual step is stored like an answer to a prompt.
+            // The journal has no entry type for a manual step. So it is stored as a prompt (what the operator saw) with
+            // an answer (what the operator did).
             case .errandRun(let line, let saw, let did):
                 .humanAnswered(.init(line: line, prompt: saw, gave: did))
             case .stepFinished(let record):

@@ -19,7 +19,9 @@ package protocol AppliedChange: Sendable {
     var rules: RecoveryRules { get }
     /// The initial record of this change, to which the phases add what they observe.
     var newRecord: ChangeRecord { get }
-    /// The data that each drill damages, by the drill's name; lists only the base's drills that restore a real backup.
+    /// The base's drills that restore a backup of production.
+    ///
+    /// Each key is a drill's name. Its value is the data that the drill damages, such as paths and databases.
     var realBackupDrills: [String: Targets] { get }
 
     /// The files in which the change adds or lowers a memory limit.

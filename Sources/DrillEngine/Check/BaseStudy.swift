@@ -74,6 +74,7 @@ struct BaseStudy: Sendable {
     private func measure(_ known: inout Known, in scratch: ScratchLab) async throws {
         guard let system = scratch.system as? any QuestionedSystem else { return }
         var sandbox = try await QuietSandbox(scratch, of: lab, plan: quietRuns.plainPlan)
+        // Make the first quiet run, which has no reboot. `keep` stores a result in the cache.
         let firstRun = try await quietRuns.keep(sandbox.complete(quietRuns.plainPlan.stages[0]))
         // Send requests to the lab, and record its answers. Then check whether the requests have changed data.
         var specification = try await Specification(of: system, surveyedAs: sandbox.first)
@@ -96,13 +97,14 @@ struct BaseStudy: Sendable {
         async throws -> Bool
     {
         let newSurvey = try await scratch.survey(after: sandbox.first)
-        // `churn` is the data that changes by itself, and is ignored.
-        return !SurveyComparison(from: sandbox.running, to: newSurvey, churn: quietRun.churn).hasFindings
+        // Ignore the data that has changed by itself during the quiet run (its `churn`).
+        let comparison = SurveyComparison(from: sandbox.running, to: newSurvey, churn: quietRun.churn)
+        return !comparison.hasFindings
     }
 
     /// Makes the second quiet run, which reboots the machines; returns nil if the plan has no such run.
     ///
-    /// An error is returned as a failed `QuietRun`, unless the study is interrupted.
+    /// If the run fails, the returned `QuietRun` records the error. This only throws if the program is being stopped.
     private func runWithReboot(in sandbox: inout QuietSandbox) async throws -> QuietRun? {
         guard let bootStage = quietRuns.plainPlan.stages.dropFirst().first else { return nil }
         do { return try await sandbox.complete(bootStage) } catch  where !isInterrupted {
@@ -110,15 +112,18 @@ struct BaseStudy: Sendable {
         }
     }
 
-    /// Returns the base's quiet runs, and caches a successful `bootRun`; nil if `bootRun` must be repeated.
+    /// Returns the base's quiet runs: `firstRun`, and the run with a reboot (`bootRun`) if there is one.
+    ///
+    /// A successful `bootRun` is also cached. But if test requests have changed data before it, it cannot be trusted.
+    /// The result is then nil, and the caller must repeat that run.
     private func usableRuns(_ firstRun: QuietRun, _ bootRun: QuietRun?, requestsChangedData: Bool)
         async throws -> [QuietRun]?
     {
         guard let bootRun else { return [firstRun] }
         let hasBootFailed = bootRun.id == QuietRun.idOfFailure
         if hasBootFailed { return [firstRun, bootRun] }
-        // The requests were sent between the two runs. In `bootRun`, their writes would look like data that changes by
-        // itself, and later cases would ignore that data.
+        // Test requests were sent to the lab just before `bootRun`. If they changed data, `bootRun` wrongly shows that
+        // this data changes by itself. Later cases would then miss damage to it, so the run is discarded.
         if requestsChangedData { return nil }
         return try await [firstRun, quietRuns.keep(bootRun)]
     }

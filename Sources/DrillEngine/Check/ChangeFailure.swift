@@ -48,7 +48,8 @@ package struct ChangeFailure: Sendable {
         self.broken = broken
         let explanation: Explanation = "\(error)"
         self.error = explanation.lines.joined(separator: "\n")
-        // A busy host can excuse a timeout, but not if a service has died.
+        // The timeout is kept so that the verdict can blame a busy host for it. If a service has died, more time would
+        // not have helped, so the timeout is dropped.
         let hasDeadService = broken.contains(where: \.hasDied)
         self.wait = hasDeadService ? nil : wait
         let errorLines = (error as? DrillError)?.headline.map { [$0] } ?? explanation.lines
@@ -61,8 +62,8 @@ package struct ChangeFailure: Sendable {
         -> [String]
     {
         let services = broken.prefix(mostServices)
-        // After a failed health check, every broken service is a likely cause. After a failed step, the error must
-        // mention the service, as in "Unable to start nginx.service".
+        // After a failed health check, every broken service is a likely cause. After a failed step, a service is a
+        // likely cause only if the error mentions it, as in "Unable to start nginx.service".
         let causes = services.filter { !isOfAStep || $0.isMentioned(in: errorLines[0]) }
         let causeNames = Set(causes.map(\.name))
         let others = services.filter { !causeNames.contains($0.name) }
@@ -84,7 +85,8 @@ extension CaseLab {
     {
         let wait = error.isExpiredWait ? wait(since: began) : nil
         let changeBegan = record.injected ?? began
-        let broken = await brokenServices(since: changeBegan, ignoring: record.crashes.restless)
+        let crashingBeforeChange = record.crashes.restless
+        let broken = await brokenServices(since: changeBegan, ignoring: crashingBeforeChange)
         // A step may fail although all services run, for example if an earlier step has installed a bad certificate. The
         // probes may then show the cause.
         let probes = isOfAStep && broken.isEmpty ? await failingProbes() : []

@@ -82,7 +82,7 @@ package struct ChangeRun: Sendable {
         let changeCase = ChangeCase(afterDrill: restore?.one.drill, variant: variant)
         let label = CaseLabel(changeCase, base: change.base, say: fixture.subject.say)
         let knownBase = try await studyBaseFirstIfNeeded()
-        // The base takes longer than most changes. So its sandbox starts at once, and does not wait for the other one.
+        // Measuring the base usually takes longer than applying the change. So start measuring now, in the background.
         let pendingBase = Task { try await studyBaseBeside(unlessKnown: knownBase) }
         return try await pendingBase.endingAfter {
             try await verdict(labelled: label, in: run) { checks in
@@ -95,7 +95,7 @@ package struct ChangeRun: Sendable {
     private func verdict(
         labelled label: CaseLabel, in run: CurrentRun, of play: @Sendable (CheckRun) async throws -> Void
     ) async throws -> Verdict {
-        // A drill that runs before the change is the first round of the case.
+        // If a drill restores the lab's data first, the case has two rounds: that drill, and then the change.
         let round: CaseLab.Round = restore == nil ? .only : .second
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
@@ -110,9 +110,12 @@ package struct ChangeRun: Sendable {
         }.verdict
     }
 
-    /// Measures the base now; returns nil if a second sandbox can do that later, while the change is applied.
+    /// Measures how the base behaves without the change, if that must be done before the change is applied.
+    ///
+    /// It returns nil if a second sandbox can measure the base while the change is being applied.
     private func studyBaseFirstIfNeeded() async throws -> UnchangedLab? {
-        // A second sandbox saves time, but a `restore` drill needs the quiet runs of the base from the start.
+        // Measuring the base in parallel saves time, but needs room for two sandboxes. It is also impossible if a drill
+        // restores data before the change, because that drill already needs the measurements.
         let canStudyMeanwhile = await hasRoom(forSandboxes: 2) && restore == nil
         if canStudyMeanwhile { return nil }
         return try await studyBase(in: .queue)
@@ -130,11 +133,12 @@ package struct ChangeRun: Sendable {
 
     /// Reviews the change, applies it, and runs the checks that follow.
     ///
-    /// A variant first applies the change, and then applies it again or reverts it. Only that second step is judged.
+    /// With a `variant`, the change is applied once as preparation. It is then applied again (`.appliedTwice`) or
+    /// reverted (`.takenBack`), and the verdict is about that second step.
     ///
     /// - Parameters:
-    ///   - knownBase: What the base does without the change; nil while a second sandbox measures that.
-    ///   - pendingBase: The task that returns those measurements in either case.
+    ///   - knownBase: The measurements of the lab without the change; nil if a second sandbox is still taking them.
+    ///   - pendingBase: A task that returns the same measurements as soon as they are ready.
     private func play(
         _ variant: Verdict.ChangeVariant?, in checks: CheckRun, knowing knownBase: UnchangedLab?,
         awaiting pendingBase: Task<UnchangedLab, any Error>
@@ -184,22 +188,26 @@ package struct ChangeRun: Sendable {
     private func furtherChecks(
         of change: any AppliedChange, expecting answers: Result<Specification, Objection>
     ) -> [any Phase] {
-        // The early `Ask` only sends its requests if they are known to change no data.
+        // `Ask` sends clients' requests to the lab, and records the answers. It runs before the jobs, and again at the
+        // end. The first `Ask` is skipped if its requests might change data, because a later survey would see that as
+        // damage.
         [
             Ask(base: answers, isEarly: true), RunJobs(jobs: jobs), RebootOrSurvey(change: change),
             Ask(base: answers),
         ]
     }
 
-    /// Returns the phases that take the "before" survey; a variant also applies the change a first time.
+    /// Returns the phases that take the survey with which the lab is later compared.
+    ///
+    /// The variants "applied twice" and "taken back" start from a changed lab, so their phases also apply the change.
     private func preparation(for variant: Verdict.ChangeVariant?) -> [any Phase] {
         let applyFirst = ApplyFirst(change: change, timings: fixture.subject.timings)
         let survey = SurveyBase(change: change)
         return switch variant {
         case nil: [survey]
-        // Applying the change again must leave the lab as it was after the first time.
+        // Survey after the change, because applying it a second time must alter nothing more.
         case .appliedTwice: [applyFirst, survey]
-        // Reverting the change must bring back the base.
+        // Survey before the change, because reverting it must bring the lab back to that state.
         case .takenBack: [survey, applyFirst]
         }
     }

@@ -3,7 +3,9 @@ import Judges
 package import Operator
 package import Runbooks
 
-/// Collects the checks of a fidelity gate or an applied change; all of them must succeed.
+/// Runs a series of checks on a lab, and collects their results in one verdict; all of them must succeed.
+///
+/// It is used to judge an applied change, and to check that a lab is like production (``FidelityGate``).
 package struct CheckRun: Sendable {
     let runner: PhaseRunner
 
@@ -40,7 +42,9 @@ package struct CheckRun: Sendable {
     /// The lab, which was healthy before the first check.
     package var system: any SystemUnderTest { lab.system }
 
-    /// What the lab's machines have printed for the commands in `parity.yml`, which compare the lab with production.
+    /// The output of the commands in `parity.yml`, as run on the lab's machines.
+    ///
+    /// Those commands show whether the lab is like production, for example by printing a program's version.
     package var observed: [ParityObservation] { lab.draft.run.record.observed }
 
     /// Whether all checks so far have succeeded.
@@ -55,7 +59,7 @@ package struct CheckRun: Sendable {
     /// Adds a note for the reader of the verdict.
     package func note(_ sentence: String) async { await runner.update { $0.draft.note(sentence) } }
 
-    /// Adds warnings, advice or effects to the verdict.
+    /// Lets `edit` modify the unfinished verdict, for example to add a warning.
     package func amend(_ edit: @Sendable (inout Verdict) -> Void) async {
         await runner.update { edit(&$0.draft) }
     }
@@ -72,7 +76,8 @@ package struct CheckRun: Sendable {
                 try await lab.player(human: human, stepDeadline: stepDeadline).follow(
                     section, filling: &record)
             } catch let objection as Objection {
-                // A `DrillEnding` drops details such as a timeout, so save them in the record.
+                // The `DrillEnding` that is thrown below has only a result and a message. The verdict also needs the
+                // details, such as which wait has timed out, so save them in the record first.
                 record.ending = objection
                 record.expiredCheck = objection.wait
                 throw DrillEnding(objection)

@@ -4,14 +4,14 @@ public import Evidence
 public struct FidelityGate: Sendable, CustomStringConvertible {
     /// The name, such as `Parity`, that is used in verdicts, in the policy of `drillctl gate`, and for the test suite.
     public let name: String
-    /// What the gate proves, in one sentence.
+    /// One sentence that says what this check proves about the lab.
     public let summary: String
     let judgesDrift: Bool
     let check: @Sendable (CheckRun) async throws -> Void
 
-    /// Describes a gate.
+    /// Creates a check that a healthy lab is enough like production.
     ///
-    /// - Parameter judgesDrift: Whether the gate runs even if the lab differs from `parity.yml`.
+    /// - Parameter judgesDrift: Whether the check runs even if the lab differs from its description in `parity.yml`.
     package init(
         name: String, summary: String, judgesDrift: Bool = false,
         check: @escaping @Sendable (CheckRun) async throws -> Void
@@ -27,7 +27,7 @@ public struct FidelityGate: Sendable, CustomStringConvertible {
 }
 
 extension DrillFixture {
-    /// Runs a fidelity gate in a freshly restored lab.
+    /// Starts a new sandbox, and runs `gate` in it to check that the lab is enough like production.
     ///
     /// - Throws: An error if no sandbox could be started for the gate.
     public func run(
@@ -35,11 +35,12 @@ extension DrillFixture {
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let label = CaseLabel(.gate, drill: gate.name, name: gate.summary, say: environment.say)
         var fixture = self
-        // A gate must see the machines' real software versions, and not those in the cache.
+        // Read the software versions from the machines again. Cached versions could hide a difference from production.
         fixture.observesAgain = true
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
-            // Drift means that the lab differs from `parity.yml`. It usually stops a case, but not a gate that judges it.
+            // Normally nothing runs in a lab that differs from its description in `parity.yml` ("drift"). A check whose
+            // purpose is to report those differences must still run.
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
             return try await CheckRun.run(
                 label, on: environment.profile.system(in: sandbox), draft: draft, gate.check)

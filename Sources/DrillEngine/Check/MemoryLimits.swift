@@ -2,8 +2,9 @@
 ///
 /// Some lab machines do not enforce memory limits. A limit that is too low then goes unnoticed in the lab.
 ///
-/// Limits are read from the running units and pods, where templates are already filled in. The changed files are searched
-/// too, because Docker drops a limit that it cannot enforce, and a job may not be running.
+/// Limits are looked for in two places:
+/// - The running units and pods. They show the real value, even if a file has only a template variable.
+/// - The changed files. They also show a limit that Docker has dropped, and the limit of a job that is not running.
 package enum MemoryLimits {
     /// The names of the workloads, such as Deployments, that have a new memory limit or a lower one than before.
     static func lowered(from before: [Service], to after: [Service]) -> [String] {
@@ -49,9 +50,13 @@ package enum MemoryLimits {
         return hasUnknownLimit || hasAddedLimit || hasLowerLimit
     }
 
-    /// The limits in a file for Kubernetes, Compose, Docker's command line, Ansible's container modules or systemd.
+    /// Returns the values of all memory limits in a file's text, such as `["512Mi", "1g"]`.
+    ///
+    /// It knows the syntax of Kubernetes, Compose, Docker's command line, Ansible's container modules and systemd.
     private static func limits(in text: String) -> [String] {
-        let limit =
+        // Captures the `1g` in `mem_limit: 1g`, `--memory=1g`, `MemoryMax=1g`, `limits.memory=1g` and
+        // `limits: {memory: 1g}`.
+        let limitPattern =
             /(?:\bmem_limit:|--memory[= ]|\bMemory(?:Max|Limit|High)=|limits(?:\.memory=|:\s*\{[^}]*\bmemory:))\s*["']?([^\s"',}]+)/
             .wordBoundaryKind(.simple)
         // The YAML keys under which the current line is nested, such as `resources` and `limits`, with their indentation.
@@ -70,7 +75,8 @@ package enum MemoryLimits {
                 return words.firstMatch(of: /:\s*["']?([^\s"']+)/)?.1
             }
             // The regular expression is slow, so it only runs on lines that contain "Memory", "memory" or "mem_".
-            return line.contains("emory") || line.contains("mem_") ? line.firstMatch(of: limit)?.1 : nil
+            let mayHaveLimit = line.contains("emory") || line.contains("mem_")
+            return mayHaveLimit ? line.firstMatch(of: limitPattern)?.1 : nil
         }
         .map(String.init).filter { $0 != "infinity" }
     }

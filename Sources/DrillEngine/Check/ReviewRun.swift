@@ -4,7 +4,9 @@ package import Evidence
 import Judges
 import Machines
 
-/// Writes the verdict on a change that is only planned and checked, but not applied; its sandbox has no machines.
+/// Checks a change without applying it, and writes the verdict.
+///
+/// Only the operator's side of the sandbox is needed, so no machine is started.
 package struct ReviewRun: Sendable {
     private var fixture: DrillFixture
     private let baseCommit: String

@@ -12,7 +12,7 @@ struct CrashWatch: Sendable {
         var dying: [Service] = []
         /// The services that had not been started again when the time was over.
         var down: [Service] = []
-        /// Whether any service was suspect, so that the watch had to wait.
+        /// Whether the watch had to wait, because some service might have been in a crash loop.
         var didWait = false
     }
 
@@ -54,9 +54,13 @@ struct CrashWatch: Sendable {
         return min(longestSecondsLeft + 0.5, 5)
     }
 
-    /// How many more seconds a service must be watched; one that the change has started must run for at least 30 s.
+    /// How many more seconds a service must be watched.
+    ///
+    /// A service that the change has started must run for at least 30 s, even if it has never crashed.
     private func secondsLeft(for service: Service) -> Double {
-        max(service.secondsUntilTrusted, isNew(service) ? 30 - (service.uptime ?? 30) : 0)
+        var secondsLeftAsNewService = 0.0
+        if isNew(service), let uptime = service.uptime { secondsLeftAsNewService = 30 - uptime }
+        return max(service.secondsUntilTrusted, secondsLeftAsNewService)
     }
 }
 

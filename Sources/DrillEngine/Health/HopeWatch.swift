@@ -12,7 +12,9 @@ package struct HopeWatch: Sendable {
     private let system: any ProbedSystem
     /// The names of the services that kept dying before the change.
     private let ignored: Set<String>
-    /// A crash only counts once all other services have run for this many seconds.
+    /// How many seconds all other services must have run before a crashing service counts as broken.
+    ///
+    /// Until then, an app may be crashing only because its database is still starting.
     private let calmSeconds: Double
     /// The names of the units that ran before the change.
     ///
@@ -88,7 +90,8 @@ package struct HopeWatch: Sendable {
         }
         let suspectNames = Set(suspects.map(\.name))
         let others = earlier.filter { !suspectNames.contains($0.name) }
-        // A suspect may only be waiting for another service, such as its database.
+        // A service may crash just because another one, such as its database, is still starting. Then report nothing
+        // yet.
         let isAnotherStarting = others.contains { isStillStarting($0, calmSeconds: calmSeconds) }
         return isAnotherStarting ? [] : suspects
     }
