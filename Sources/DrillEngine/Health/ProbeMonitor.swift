@@ -41,7 +41,8 @@ struct ProbeMonitor: Sendable {
             }
             let isFailing = ongoingFailure != nil
             let seconds = pauseSeconds(for: name, isFailing: isFailing, checkSeconds: now() - checkBegan)
-            // The fault may not have acted yet. Check again once it is confirmed, or the outage could be missed.
+            // A check that succeeded before the fault was confirmed may have come too early to see the outage. In that
+            // case, end the pause as soon as the fault is confirmed, and check again.
             await pause(for: seconds, endsAtConfirmation: beganBeforeConfirmation && !isFailing)
         }
         ongoingFailure?.to = now()
@@ -51,9 +52,11 @@ struct ProbeMonitor: Sendable {
 
     /// Returns the seconds to wait before a probe's next check; a slower check gets a longer pause.
     private func pauseSeconds(for name: String, isFailing: Bool, checkSeconds: Double) -> Double {
-        // While a probe fails, its pause counts as outage, and must be short. A judged probe gets the shortest pause.
+        // The pause is the duration of the last check times a factor. A long pause would overstate an outage, so a
+        // failing probe gets a small factor. It is 0 if the length of the outage can fail the case.
         let factorWhileFailing = judged.contains(name) ? 0 : 4
-        // Healthy probes together should run only about a quarter of the time.
+        // To limit the load, a healthy probe pauses 4 times as long as its check took, multiplied by the number of
+        // probes. All probes together are then busy about a quarter of the time.
         let factor = isFailing ? factorWhileFailing : 4 * probes.count
         return min(checkSeconds * Double(factor), pauses.upperBound)
     }

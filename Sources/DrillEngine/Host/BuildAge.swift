@@ -10,7 +10,8 @@ package struct BuildAge {
 
     /// When the program was built; if its file is not found, this is nil and every source counts as newer.
     ///
-    /// Without `make`, this is the time of linking, so an edit during the build is missed.
+    /// After `make build`, this is when the build began. After `swift build`, it is when the program was linked, so a
+    /// source that was edited during that build wrongly counts as older.
     let current: Date?
 
     /// The age of the program that this process runs.
@@ -31,7 +32,8 @@ package struct BuildAge {
 
     /// Returns when `make build` began to build a program; nil if the program was last built without `make`.
     ///
-    /// The date of the program's file is less exact. It misses an edit during the build, and stays old if nothing is linked.
+    /// The start of the build is more reliable than the date of the program's file. That date is later than an edit
+    /// made during the build. It also stays the same if a build has nothing to link.
     private static func startOfBuild(of program: String, linkedAt linked: Date) -> Date? {
         // `make build` touches these two files when it begins and when it ends.
         let folder = URL(filePath: program).deletingLastPathComponent()

@@ -25,7 +25,8 @@ package final class BuildLog: Sendable {
             guard var lines = storedLines else { return }
             // A slow step repeatedly prints a line such as "… 2 min so far". Whatever comes next replaces that line.
             if lines.last?.hasSuffix(" so far") == true { lines.removeLast() }
-            // Drop the step's output after "so far". It may end in half a secret, which could not be redacted.
+            // A progress line may end in `so far; <latest output>`. Drop that output: it may be cut off in the middle
+            // of a secret, and half a secret is not recognized and hidden.
             let shortened = line.replacing(#/ so far; .*/#, with: " so far")
             lines = lines.suffix(2000) + [shortened]
             storedLines = lines
@@ -36,6 +37,7 @@ package final class BuildLog: Sendable {
 
     /// Closes the log when the build has ended, so that further lines are ignored.
     ///
-    /// The builder goes on to report each sandbox that it starts from the checkpoint. That is not part of the build.
+    /// After the build, the builder still logs a line for each sandbox that it starts. Those lines do not belong in
+    /// this file.
     func close() { lines.withLock { $0 = nil } }
 }

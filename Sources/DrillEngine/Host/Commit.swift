@@ -34,9 +34,11 @@ public struct Commit: Sendable, Equatable {
 
     /// Whether a drill could use an untracked file; true if git fails.
     ///
-    /// Files listed in a `.gitignore` do not count. Files hidden by a personal rule, as in `.git/info/exclude`, do.
+    /// A file that a `.gitignore` lists is not counted. A file that only the user's own settings hide, such as
+    /// `.git/info/exclude`, is counted.
     private static func hasExcludedFiles(_ checkout: Checkout, asking git: Git) -> Bool {
-        // In a user's repository, ignored files are harmless: they never reach the sandbox.
+        // This check is only for this tool's own repository. In a user's repository, files that git ignores never reach
+        // the sandbox, so a drill cannot use them.
         let isUsersRepository = checkout.kind == .repository
         if isUsersRepository { return false }
         let command = ["ls-files", "--others", "--exclude-per-directory=.gitignore", "--"]

@@ -32,7 +32,8 @@ public struct SandboxRoll: Sendable {
         /// The details needed to enter the sandbox; nil if its owner has exited or does not allow visitors yet.
         public var wayIn: WayIn? { isOwned ? WayIn(folder: folder) : nil }
 
-        /// The path of the file that marks the sandbox as kept for debugging; if it is removed, the sandbox is not kept.
+        /// The path of a marker file that keeps the sandbox running for debugging, until `drillctl release` removes the
+        /// file.
         public var holdFile: String { "\(folder)/hold" }
 
         /// Whether the sandbox is kept for debugging.

@@ -29,10 +29,10 @@ package final class LedgerClients: Sendable {
     /// A case's other writes count up from 1, and never get this high.
     private static let firstRound = 800_001..<900_001
 
-    /// Creates the clients of a case; they record their times as seconds since the start of that case.
+    /// Creates the clients of a case, which record each time as seconds since the start of the case.
     ///
-    /// - Parameter round: Usually `.only`. A case such as "struck twice" has two rounds of fault and recovery.
-    ///   The writes of its first round are not saved as evidence, and are not read back.
+    /// - Parameter round: `.only` for an ordinary case. The variant "struck twice" breaks and recovers the lab twice,
+    ///   in the rounds `.first` and `.second`. Only the second round's writes are saved as evidence and read back.
     convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseLab.Round)
         throws
     {
@@ -108,10 +108,11 @@ package final class LedgerClients: Sendable {
 
     /// Writes to every store while `work` runs, without recording the writes in the ledger of any case.
     ///
-    /// Do not check a case's ledger on this lab afterwards. The check would find these writes, which that ledger lacks.
+    /// In a case, call this only after its own writes have been read back. A later reading would find these extra
+    /// writes in the stores, although the ledger has no record of them.
     ///
-    /// - Parameter turn: Pass a different number for each call on the same lab. It selects a separate range of numbers for
-    ///   the writes, because a store may refuse a write whose number it already has.
+    /// - Parameter turn: Pass 0, 1, 2 and so on for repeated calls on the same lab. Each write has a number, and a
+    ///   store may refuse a number that it already has. So each turn gets its own 4,000 numbers.
     static func write(
         to system: any SystemUnderTest, turn: Int = 0, during work: () async throws -> Void = {}
     ) async throws {
@@ -137,7 +138,8 @@ package final class LedgerClients: Sendable {
 
     /// Waits until each store has accepted a write after the fault, or has shown that it cannot accept one.
     ///
-    /// Restoring a backup can lose writes made after the fault. To detect that loss, the drill needs such a write.
+    /// A runbook that restores a backup may destroy the writes made after the fault. The drill can only detect that if
+    /// at least one write was made after the fault.
     ///
     /// - Parameters:
     ///   - injected: The time at which the fault was injected, in seconds since the start of the case.
@@ -153,7 +155,8 @@ package final class LedgerClients: Sendable {
                     || history.showsEffectOfFault(injected: injected, confirmed: confirmed)
             }
         } catch is WaitError {
-            // A timeout is fine here: a store with rare writes must not stop the case.
+            // Ignore the timeout. A store whose client writes rarely may have had no write yet, and the case goes on
+            // anyway.
         }
     }
 
@@ -200,7 +203,8 @@ package final class LedgerClients: Sendable {
     /// - Returns: Whether at least one store could be read.
     func readBackBrokenLab() async -> Bool {
         guard !Task.isCancelled, !OpenSandboxes.areClosing else { return false }
-        // A short wait is enough: working stores answer quickly, and broken ones need not finish.
+        // Wait only a small part of the usual timeout for the last writes. A working store answers quickly, and there
+        // is no need to wait for a broken one.
         let shortWait = timeout / 15
         let writer = process.withLock { $0.take() }
         await writer?.terminate(grace: shortWait)
@@ -225,7 +229,8 @@ package final class LedgerClients: Sendable {
         var testDataPrefix = ""
         for bytes in data.split(separator: UInt8(ascii: "\n")) {
             guard let line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
-            // Only a client's first line has the prefix, so remember it for the later lines.
+            // Test data is made from a prefix, which only the client's first line states. Remember it, to recognize
+            // test data in the later lines.
             testDataPrefix = line.prefix ?? testDataPrefix
             cleanedJournal += try Self.withoutLabOutput(line, testDataPrefix: testDataPrefix).encoded()
         }
@@ -235,7 +240,8 @@ package final class LedgerClients: Sendable {
     /// Returns a line of the ledger in which a placeholder replaces each text that may have come from the lab.
     private static func withoutLabOutput(_ line: LedgerLine, testDataPrefix: String) -> LedgerLine {
         var cleaned = line
-        // `detail` may quote the lab, except in a `began` line. There it only names the mode: writing or reading.
+        // `detail` may hold output of the lab, such as an error message. The exception is the event `began`, whose
+        // `detail` only says whether the client writes or reads.
         let mayQuoteLab = line.detail != nil && line.event != .began
         if mayQuoteLab { cleaned.detail = CaseRecord.withheld }
         if let content = line.content {
@@ -366,11 +372,11 @@ extension WriteHistory {
         return now() - last.sent > longestNormalWait
     }
 
-    /// Whether it is clear by now if the store accepts writes after the fault.
+    /// Whether the recorded writes already show that the store still works after the fault, or that it is broken.
     ///
     /// - Parameters:
     ///   - injected: When the fault was injected.
-    ///   - confirmed: When the fault was confirmed. An earlier write may have missed the fault.
+    ///   - confirmed: When the fault was confirmed. A write sent earlier may have arrived before the fault took effect.
     fileprivate func showsEffectOfFault(injected: Double, confirmed: Double) -> Bool {
         let answeredSinceFault = writes.filter { write in write.answered != nil && write.ended >= injected }
         guard let latest = answeredSinceFault.last, latest.sent >= confirmed else { return false }

@@ -2,7 +2,7 @@ import Evidence
 import Judges
 import Runbooks
 
-/// A setting in a manifest that exempts a case from a check.
+/// A setting in a manifest that switches off one check for a case, such as `skipRestart`.
 ///
 /// To test whether the setting is needed, the case is run without it.
 enum Exemption: Hashable {
@@ -12,7 +12,7 @@ enum Exemption: Hashable {
         let without: DrillCase
         /// The case or variant that is run with the exemption in place.
         ///
-        /// The comparison counts only if this run passes.
+        /// This run must pass. Otherwise, a failure without the exemption does not show that the exemption is needed.
         let asWritten: DrillCase
     }
 
@@ -25,7 +25,9 @@ enum Exemption: Hashable {
     /// The lab does not have to survive a reboot after the recovery.
     case skipRestart
 
-    /// Returns all exemptions of a case, including the `once` rules of the runbook section that it follows.
+    /// Returns all settings that switch off a check for this case, such as `skipRestart`.
+    ///
+    /// They include the steps of `section` that are marked `once`, which an operator who starts over does not repeat.
     static func all(of one: DrillCase, following section: Section) -> Set<Exemption> {
         var all: Set<Exemption> = []
         for rule in section.steps.compactMap(\.once) { all.insert(.once(line: rule.line)) }
@@ -53,14 +55,16 @@ enum Exemption: Hashable {
         }
     }
 
-    /// Returns the trials that test whether a case needs this exemption.
+    /// Returns the pairs of runs that test whether a case needs this exemption.
     ///
-    /// A trial is two runs, one without the exemption and one with it. It may run a bad-night variant of the case.
+    /// Each pair (a trial) has one run without the exemption and one with it. Some exemptions only matter in a
+    /// bad-night variant, so their trials run that variant.
     func trials(of one: DrillCase) -> [Trial] {
         let runnableVariants = one.variants.filter { $0.variant?.obstacle == nil }
         switch self {
         case .once:
-            // `once` has an effect only when the operator starts the section over.
+            // A step marked `once` is skipped when the operator begins the section again. So only the variant "started
+            // over" can test that mark.
             let startedOver = runnableVariants.filter { $0.variant?.kind == .startedOver }
             return startedOver.map { Trial(without: $0, asWritten: $0) }
         case .mayDiffer:
@@ -70,7 +74,8 @@ enum Exemption: Hashable {
         case .skipBadNight(let kind, _):
             let couldRunVariant = one.night?.obstacles[kind] == nil
             guard couldRunVariant else { return [] }
-            // With the exemption, the variant does not run at all. So it is compared with the plain case.
+            // The exemption skips this variant. So the run without the exemption is the variant, and the run with the
+            // exemption is the ordinary case.
             let skippedVariant = one.with(NightVariant(kind, of: one.name))
             return [Trial(without: skippedVariant, asWritten: one)]
         }
@@ -92,26 +97,32 @@ enum Exemption: Hashable {
         return nil
     }
 
-    /// Describes a warning that the `mayDiffer` entry prevents; nil if it prevents none.
+    /// Describes a warning about a changed item that appears only when the `mayDiffer` entry is removed.
     ///
-    /// Before `schema: 3` of the manifest, a changed item only causes a warning, and cannot fail the case.
+    /// If the manifest's `schema` is below 3, a changed item cannot fail the case. The warning is then the only sign
+    /// that the entry is needed.
+    ///
+    /// - Returns: Nil if there is no such warning.
     private static func warningAboutItem(allowedIn asWritten: Verdict, warnedOfIn without: Verdict) -> String?
     {
         let itemsAllowedToDiffer = asWritten.survey?.declaredItems ?? []
         let itemsWithWarning = without.survey?.warnedItems ?? []
-        // Warnings about other items appear by chance, and are ignored.
+        // Look only for a warning about an item that `mayDiffer` lists. Other warnings have nothing to do with this
+        // exemption.
         guard let item = itemsWithWarning.first(where: itemsAllowedToDiffer.contains) else { return nil }
         return "the case warns of `\(item)`"
     }
 }
 
 extension Exemption: Alteration {
-    /// Whether a run without this exemption has given a clear verdict.
+    /// Whether the verdict of a run without this exemption can be used to decide if the exemption is needed.
     ///
-    /// `passed` and `failed` are always clear. `unproven` is clear only if removing the exemption may have caused it.
+    /// `passed` and `failed` can always be used. `unproven` can be used only if its cause is a check that the exemption
+    /// would have skipped.
     func isAnswered(by verdict: Verdict) -> Bool {
         if verdict.result != .unproven { return true }
-        // Some data could not be checked. The exemption may exist to skip that check.
+        // The case is unproven because the survey could not compare some data. The exemption may be there to avoid
+        // exactly that, so this verdict is usable.
         if verdict.cause == .notSeen { return true }
         switch self {
         case .once, .mayDiffer:
@@ -120,14 +131,15 @@ extension Exemption: Alteration {
             // The variant's fault could not be injected or confirmed. That may be why the manifest skips it.
             return verdict.cause == .fault || verdict.cause == .notConfirmed
         case .skipRestart:
-            // The reboot was unproven, and `skipRestart` would have skipped it.
+            // The verdict is usable if the reboot made the case unproven, because `skipRestart` skips the reboot.
             return verdict.cause == .restart
         }
     }
 
-    /// Marks the plan as a run without this exemption.
+    /// Labels the plan as a run without this exemption, for example "without skipRestart".
     ///
-    /// A `once` rule is part of the section, so it is removed here.
+    /// If the exemption is a step's `once` mark, this also removes the mark from the plan's section. `applied(to:)`
+    /// removes `mayDiffer` and `skipRestart`.
     func apply(to plan: inout DrillPlan) {
         plan.mutation = "without \(name)"
         if case .once(let line) = self { plan.section = plan.section.removingOnce(at: line) }

@@ -69,8 +69,8 @@ extension Mutation: Alteration {
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if self == .faultOff { scenario.fault = scenario.fault.switchedOff }
-        // An empty section cannot print a notice about lost writes, so none is required.
-        // The case must fail because the lab stays broken.
+        // Do not require an empty section to print a message about lost writes. The case would fail for the missing
+        // message, but it must fail because the lab stays broken.
         if self == .emptySection { scenario.lossNotice = nil }
         return scenario
     }

@@ -6,7 +6,7 @@ import Synchronization
 
 /// Mutation testing for a runbook: runs a drill with an empty section, without its fault, and without each step.
 ///
-/// Their verdicts are saved apart from normal ones, and let an interrupted run resume.
+/// The verdicts of these runs are saved in a separate folder of the evidence, so that an interrupted test can resume.
 /// The gate may read them too, as proof that a drill fails with an empty section.
 public final class MutationRun: Sendable {
     /// The kinds of mutation.
@@ -143,7 +143,8 @@ public final class MutationRun: Sendable {
 
     /// Returns how many runs it can take to test these exemptions.
     ///
-    /// Each trial compares a run without the exemption to an unchanged run. Trials of the same case share the unchanged run.
+    /// Each comparison needs one run without the exemption, and one run of the unchanged case. An unchanged case runs
+    /// only once, even if several comparisons use it.
     private static func maximumRunCount(toTest casesOfExemption: [Exemption: [DrillCase]]) -> Int {
         let trials = casesOfExemption.flatMap { exemption, cases in cases.flatMap(exemption.trials) }
         let unchangedCases = Set(trials.map(\.asWritten))
@@ -162,9 +163,10 @@ public final class MutationRun: Sendable {
         return casesOfExemption
     }
 
-    /// Runs cases as written in advance, and caches their verdicts.
+    /// Runs the first case of each exemption with nothing changed, and caches the verdicts.
     ///
-    /// Otherwise two exemptions could both start the same case, because they are tested in parallel.
+    /// The exemptions are later tested in parallel, and each test needs the verdict of its unchanged case. Without this
+    /// cache, two tests could run the same case at the same time.
     private func cacheFirstUnchangedVerdicts(for casesOfExemption: [Exemption: [DrillCase]]) async throws {
         var firstCases: Set<DrillCase> = []
         for (exemption, cases) in casesOfExemption {
@@ -199,7 +201,8 @@ public final class MutationRun: Sendable {
         -> (finding: MutationReport.StepResult.Need, reason: String)?
     {
         let without = try await verdict(of: exemption, in: trial.without)
-        // A clean pass without the exemption shows no need for it, so the run with it is skipped.
+        // The case passes without the exemption, and has no warnings. So it does not need the exemption, and no second
+        // run is needed for comparison.
         if without.result == .passed, without.warnings == nil { return nil }
 
         let with = try await asWritten(trial.asWritten)
@@ -210,18 +213,18 @@ public final class MutationRun: Sendable {
         return nil
     }
 
-    /// Explains why a trial leaves open whether an exemption is needed.
+    /// Returns the reason why two runs of a case could not decide whether an exemption is needed.
     ///
-    /// Call this only if the trial has not shown a need.
+    /// Call this only after `Exemption.need(in:asWritten:)` has returned nil for the same verdicts.
     ///
     /// - Parameters:
     ///   - without: The verdict without the exemption.
     ///   - asWritten: The verdict with the exemption.
-    /// - Returns: Nil if the trial gives no reason to keep the exemption.
+    /// - Returns: Nil if the runs did decide: the case does not need the exemption.
     private static func whyUnproven(_ exemption: Exemption, without: Verdict, asWritten: Verdict) -> String? {
         if without.result == .passed { return nil }
         if asWritten.result == .passed { return without.reason }
-        // A bad-night variant that fails even with the `mayDiffer` entry is no reason to keep that entry.
+        // If a bad-night variant still fails with the `mayDiffer` entry in place, the entry does not help it.
         let isVariantThatFailsAnyway = asWritten.badNight != nil && asWritten.result == .failed
         if case .mayDiffer = exemption, isVariantThatFailsAnyway { return nil }
         return "it does not pass as written: \(asWritten.reason)"
@@ -235,7 +238,9 @@ public final class MutationRun: Sendable {
         return verdict
     }
 
-    /// Returns the verdict of a case with an alteration; the case is run only if no earlier run has given that verdict.
+    /// Runs a case with one alteration, such as a removed step, and returns its verdict.
+    ///
+    /// If an earlier run has already tested the same alteration, its verdict is returned instead.
     private func verdict(of alteration: some Alteration, in one: DrillCase) async throws -> Verdict {
         let plan = try plan(of: one, with: alteration)
         let plannedRun = plan.naming(Verdict(drill: one.drill, case: one.name))

@@ -12,6 +12,8 @@ struct Apply: Phase {
     let timings: Timings
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        // If the lab does not enforce memory limits, read the limits now, to find out later whether the change lowers
+        // one.
         let servicesBefore = try await servicesIfLimitsAreIgnored(in: lab)
         recordAllowedOutage(in: lab, &record)
         // Log the start of the change. It takes the place of a drill's fault.
@@ -26,17 +28,20 @@ struct Apply: Phase {
         lab.learnSecrets()
         try await checkHealth(of: lab, &record)
         await lab.probing.stop(in: lab, &record)
-        if record.holds, let servicesBefore {
-            try await doubtLowerMemoryLimits(comparedWith: servicesBefore, in: lab, &record)
+        let haveAllChecksPassed = record.holds
+        if haveAllChecksPassed, let servicesBefore {
+            try await markUnprovenIfLimitsAreLower(comparedWith: servicesBefore, in: lab, &record)
         }
     }
 
     /// Records how long a store may refuse writes during the change.
     ///
-    /// A client's longer pauses on slow machines do not count as an outage.
+    /// On slow machines, each client waits longer between two writes. This extra wait is recorded too, so that it does
+    /// not count as an outage.
     private func recordAllowedOutage(in lab: CaseLab, _ record: inout CaseRecord) {
         record.ledger.allowedOutage = change.allowedOutage.seconds
-        // On machines that are 4 times slower, 3/4 of each pause is extra.
+        // Slow machines multiply a client's pause between writes. With a slowdown of 4, a pause of 1 s becomes 4 s, so
+        // 3/4 of the pause is extra time.
         let extraShare = 1 - 1 / Double(lab.slowdown)
         for client in lab.system.stores.clients {
             let pauseSeconds = Double(client.interval) / 1000
@@ -48,8 +53,9 @@ struct Apply: Phase {
     private func checkThatChangeApplies(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         try await lab.check("applied", of: change, isAStep: true, &record) { record in
             let unappliedFiles = try await lab.apply(change, timings: timings, record)
-            let isVariant = record.draft.badNight != nil
-            if !isVariant { record.change?.notApplied = unappliedFiles }
+            // A bad-night variant repeats or reverts the change. Only the ordinary run lists the unapplied files.
+            let isOrdinaryRun = record.draft.badNight == nil
+            if isOrdinaryRun { record.change?.notApplied = unappliedFiles }
             return change.summary
         }
     }
@@ -72,7 +78,7 @@ struct Apply: Phase {
     /// Makes the case unproven if the change adds or lowers a memory limit that the lab's machines do not enforce.
     ///
     /// On such machines, a healthy lab does not prove that the limit is safe.
-    private func doubtLowerMemoryLimits(
+    private func markUnprovenIfLimitsAreLower(
         comparedWith servicesBefore: [Service], in lab: CaseLab, _ record: inout CaseRecord
     ) async throws {
         guard let servicesAfter = try await servicesIfLimitsAreIgnored(in: lab) else { return }
@@ -97,14 +103,16 @@ struct Apply: Phase {
         do {
             return try await watch.during { try await system.becomesHealthy(within: change.settling) }
         } catch is Hopeless {
-            // A service is broken for good. Run the probes once more, because their error lists all problems.
+            // A service will not recover. Run the probes once more without waiting, to get an error that lists every
+            // failing probe.
             return try await system.becomesHealthy(within: .zero)
         }
     }
 
-    /// Returns a watch that throws `Hopeless` as soon as a service is certain to stay broken.
+    /// Returns a watcher that ends the wait for a healthy lab as soon as a service is certain to stay broken.
     ///
-    /// Crashes count from the start of the change. A service is ignored if it already kept crashing before.
+    /// The watcher counts crashes since the start of the change. It ignores services that were already in a crash loop
+    /// before the change.
     private func watchForBrokenServices(of system: any ProbedSystem, at now: Double, _ record: CaseRecord)
         -> HopeWatch
     {
@@ -126,9 +134,9 @@ struct Apply: Phase {
     }
 }
 
-/// Applies a change as a preparation, and waits until the lab is healthy.
+/// Applies a change once, to prepare the lab for a bad-night variant, and waits until the lab is healthy.
 ///
-/// The step that is judged comes later: it applies the change a second time, or reverts it.
+/// The variant then applies the change a second time, or reverts it. Only that later step is judged.
 struct ApplyFirst: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
@@ -165,11 +173,12 @@ struct KeepRunning: Phase {
 extension CaseLab {
     /// Applies the change, and returns the changed files that could not take effect in the lab.
     ///
-    /// Data from a backup of production must not leak. So a lab with such data gets no downloads.
+    /// If the lab holds a backup of production, downloads are switched off, so that this data cannot leave the sandbox.
     fileprivate func apply(_ change: any AppliedChange, timings: Timings, _ record: CaseRecord) async throws
         -> [Verdict.ChangeReport.UnappliedFile]
     {
-        // Progress lines may quote that data. If they are withheld, they go to `backupOutput`.
+        // Progress lines may quote data from a backup of production. In that case, they go to `backupOutput`, which
+        // keeps them out of the evidence.
         let isWithheld = record.withholdsOutput
         if isWithheld { say("\(change.summary) …") }
         return try await change.apply(
@@ -196,7 +205,8 @@ extension CaseLab {
             try Task.checkCancellation()
             if error.isExpiredWait { record.expiredCheck = wait(since: began) }
             addFailedCheck(name, with: error, to: &record)
-            // The explanation below quotes the services' output, which may contain data from a backup of production.
+            // Skip the detailed explanation if the lab holds data from production. It would quote the services' output,
+            // and so could reveal that data.
             guard !record.withholdsOutput else { return }
             let failure = await failure(error, isOfAStep: isAStep, since: began, in: record)
             let objection = await change.objection(to: failure, base: record.survey?.before)
@@ -210,7 +220,8 @@ extension CaseLab {
     private func addFailedCheck(_ name: String, with error: any Error, to record: inout CaseRecord) {
         backupOutput.show("\(name): \(error)")
         let errorWithoutOutput = (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords
-        let seen = record.withholdsOutput ? errorWithoutOutput ?? CaseRecord.withheld : "\(error)"
+        let safeDescription = errorWithoutOutput ?? CaseRecord.withheld
+        let seen = record.withholdsOutput ? safeDescription : "\(error)"
         addCheck(.init(name: name, holds: false, seen: seen), to: &record)
     }
 }

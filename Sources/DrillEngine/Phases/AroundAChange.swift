@@ -8,16 +8,16 @@ struct BeginChange: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
     let sections: [String: String]
-    /// Whether the user's `--may-differ` entries still allow a loss of data.
+    /// Whether the change may lose the data that the user has listed with `--may-differ`.
     ///
-    /// False when the change is applied a second time, which must lose nothing more.
+    /// This is false when a change is applied for the second time, because repeating it must not lose more data.
     let keepsDeclarations: Bool
 
     /// Records the rules, and what is known about the change in advance.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.rules = change.rules
         if !keepsDeclarations {
-            // Keep only the entries that allow an outage.
+            // Remove the `--may-differ` entries that allow data to change. Keep those that only allow an outage.
             record.rules?.mayDiffer.removeAll { entry in DeclaredOutage(entry) == nil }
         }
         record.change = change.newRecord
@@ -26,9 +26,9 @@ struct BeginChange: Phase {
     }
 }
 
-/// Lets apt find the packages that only the change installs.
+/// Makes the Debian packages that the change adds available to apt in the lab.
 ///
-/// This phase runs before the first survey, so the change is not blamed for its effects.
+/// This phase runs before the first survey. Otherwise, the files that it alters would look like effects of the change.
 struct OfferPackages: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
@@ -43,15 +43,17 @@ struct OfferPackages: Phase {
     }
 }
 
-/// Records what another sandbox has measured on the lab without the change.
+/// Records measurements of the base, which is the lab without the change, for later comparisons.
+///
+/// The measurements were taken in a separate sandbox.
 struct AddUnchangedLab: Phase {
     let cause = Verdict.Cause.start
     let explainsFailure = true
     let base: UnchangedLab
 
-    /// Records the base's quiet runs, and the data that its scheduled jobs have saved.
+    /// Records two measurements of the lab without the change: its quiet runs, and what its backup jobs save.
     ///
-    /// If that data is unknown, the case is unproven.
+    /// If the jobs could not be measured, the case is unproven.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.survey?.plainRuns = base.plainRuns
         do { record.change?.savedBefore = try base.saved.get() } catch { record.doubts.append(error) }
@@ -60,14 +62,16 @@ struct AddUnchangedLab: Phase {
 
 /// Surveys the lab before the change, and before the clients start to write.
 ///
-/// If a drill restores data first, this phase runs again after that drill. The new survey replaces the old one.
+/// The user may ask for a drill to restore a backup into the lab before the change. This phase then runs a second time
+/// after the restore, and the new survey replaces the old one.
 struct SurveyBase: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
 
     /// Surveys the lab before the change, and meanwhile finds out which machines already refuse an SSH login.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        // If a drill has just restored data, the record still holds the survey from before that restore.
+        // This phase runs a second time if a drill restores a backup before the change. Keep the survey of the first
+        // time, to find out which data the restore has added.
         let beforeRestore = record.survey.take()?.before
         guard let system = lab.system as? any SurveyedSystem else { return }
         async let refusedLogins = change.refusedLogins(in: system.sandbox)
@@ -108,7 +112,8 @@ struct SurveyChange: Phase {
         var origins = try change.origins(of: first, in: lab.system.sandbox)
         origins.backups = record.change?.savedBefore?.copies ?? [:]
         let isAppliedTwice = record.draft.badNight?.variant == Verdict.ChangeVariant.appliedTwice.rawValue
-        // The change has already run once, so the files that it installed count as settings too.
+        // In the variant "applied twice", the change has already run once. The files that it installed then are
+        // settings, and not data.
         return isAppliedTwice ? origins.afterTheChange : origins
     }
 }
@@ -133,7 +138,7 @@ struct LogIn: Phase {
 
 /// Runs the scheduled jobs after a change.
 ///
-/// Stop the clients first, because a job may stop a service.
+/// The caller must stop the ledger's clients first, because a job may stop a service that they write to.
 struct RunJobs: Phase {
     let cause = Verdict.Cause.backup
     let jobs: any ScheduledJobs
@@ -147,9 +152,10 @@ struct RunJobs: Phase {
     }
 }
 
-/// Checks that a change survives a reboot, if it needs that check.
+/// Makes the last check of a changed lab, which is a reboot if the change requires one.
 ///
-/// If there is no reboot, the lab may get another survey instead.
+/// Without a reboot, the lab is surveyed again if it may have changed since the last survey, for example because
+/// scheduled jobs have run.
 struct RebootOrSurvey: Phase {
     let cause = Verdict.Cause.survey
     let change: any AppliedChange
@@ -163,7 +169,8 @@ struct RebootOrSurvey: Phase {
             try await Reboot(timeout: change.settling).run(in: lab, &record)
         }
         let hasRunJobs = record.change?.savedAfter?.jobs.isEmpty == false
-        // The lab may have changed while jobs ran, or while the case waited for crashes.
+        // The last survey is out of date if scheduled jobs have run since then, or if the case has spent time watching
+        // for crashes.
         let mayHaveChangedSinceSurvey = record.crashes.didWait || hasRunJobs
         if record.rebooted != nil {
             try await LogIn(change: change).run(in: lab, &record)
@@ -174,9 +181,10 @@ struct RebootOrSurvey: Phase {
 }
 
 extension CaseRecord {
-    /// Runs `body`, and turns its error into a doubt, so that the other checks can go on.
+    /// Runs `body`, and records its error instead of throwing it, so that the other checks can go on.
     ///
-    /// A doubt makes the case unproven. Its text is `message`, followed by the error.
+    /// The error is added to `doubts`, the list of reasons why the case is unproven. The reason reads "<message>:
+    /// <error>".
     mutating func doubting(
         _ cause: Verdict.Cause, _ message: String, _ body: (inout CaseRecord) async throws -> Void
     ) async throws {

@@ -3,21 +3,26 @@ import Judges
 import Questions
 import Surveys
 
-/// Repeats the requests from before the change or the fault, and records the lab's new answers.
+/// Sends the lab the same client requests as before the change or the fault, and records the new answers.
 ///
-/// A request may change data, such as a visit counter. Such requests are only sent after the last survey.
+/// A request may change data, such as a visit counter, and a survey would report that as a difference. So requests that
+/// may change data are only sent after the last survey.
 struct Ask: Phase {
     let cause = Verdict.Cause.answers
-    /// The requests with the base's answers, or the reason why they are not known.
+    /// The requests to send, each with the answer of the unchanged lab; a failure if those answers could not be read.
     let base: Result<Specification, Objection>
-    /// Whether a survey may follow this phase.
+    /// Whether this phase runs before the case's last survey.
     ///
-    /// If so, the phase is skipped unless its requests are known to change no data.
+    /// An early phase sends its requests only if they are known to change no data, because the survey would report the
+    /// change.
     var isEarly = false
 
-    /// True for the last `Ask` phase: it runs even after a failed change, to show what is broken.
+    /// Whether this phase still runs after the change has failed a check, to show which requests are broken.
+    ///
+    /// A case may have an early and a final `Ask` phase. Only the final one runs after a failure.
     var explainsFailure: Bool { !isEarly }
 
+    /// Sends client requests to the lab, and records the answers for a comparison with those of the unchanged lab.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let system = lab.system as? any QuestionedSystem,
             let healthySince = record.survey?.lastReadingBegan, !mayDisturbLaterSurvey
@@ -29,11 +34,11 @@ struct Ask: Phase {
         try await record.doubting(cause, "it is not known whether the lab answers as before") { record in
             let base = try base.get()
             var answersRecord = record.answers ?? AnswersRecord(base: base.answers)
-            let isWorthWaitingFor = ruleForWaiting(comparedWith: base, record)
+            let shouldWaitFor = ruleForWaiting(comparedWith: base, record)
             let began = lab.now
             if answersRecord.rounds.isEmpty { lab.say("asking what clients get after \(record.subject)") }
             let answers = try await system.answers(
-                untilLike: base, healthyFor: began - healthySince, isAwaited: isWorthWaitingFor)
+                untilLike: base, healthyFor: began - healthySince, isAwaited: shouldWaitFor)
             answersRecord.rounds.append(
                 .init(answers, wait: lab.wait(since: began), isAfterBoot: isAfterBoot))
             record.answers = answersRecord
@@ -46,7 +51,10 @@ struct Ask: Phase {
         return isEarly && !areRequestsHarmless
     }
 
-    /// Returns a function that decides whether to wait for a wrong answer to become right.
+    /// Returns a function that says whether to keep repeating a request whose answer differs from the base's answer.
+    ///
+    /// A service may still be starting, so waiting can help. There is no wait if a check has already failed, if earlier
+    /// requests showed the same difference, or if the user allows the difference.
     private func ruleForWaiting(comparedWith base: Specification, _ record: CaseRecord) -> (AnswerDifference)
         -> Bool
     {
@@ -58,7 +66,9 @@ struct Ask: Phase {
         let noCheckHasFailed = record.holds
         return { difference in
             let isNew = !knownDifferences.contains(difference)
-            return noCheckHasFailed && isNew && difference.entries(among: allowedByUser).isEmpty
+            guard noCheckHasFailed, isNew else { return false }
+            let entriesThatAllowIt = difference.entries(among: allowedByUser)
+            return entriesThatAllowIt.isEmpty
         }
     }
 }
@@ -81,12 +91,15 @@ struct AskAfterRecovery: Phase {
         let base = try await Result.ofBase { try await quietRuns.specification(in: .beside, say: lab.say) }
         let earlierDoubts = record.doubts
         try await Ask(base: base).run(in: lab, &record)
-        // These requests affect the verdict only from `schema: 4` of `profile.yml` on.
+        // If the manifest's `schema` is below 4, a problem with these requests must not change the verdict. It only
+        // becomes a note.
         let mayAffectResult = rules.accountsForDamage
         if !mayAffectResult { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
     }
 
-    /// Turns each doubt that was added after `earlierDoubts` into a note, so that it does not make the case unproven.
+    /// Turns new reasons for the verdict `unproven` into notes, which do not affect the verdict.
+    ///
+    /// `earlierDoubts` has the reasons that `record.doubts` held before the requests were sent. They stay.
     private func turnNewDoubtsIntoNotes(keeping earlierDoubts: [Objection], in record: inout CaseRecord) {
         for doubt in record.doubts.dropFirst(earlierDoubts.count) {
             record.note(quoting: "Also, \(doubt.reason).")
@@ -96,7 +109,7 @@ struct AskAfterRecovery: Phase {
 }
 
 extension Result<Specification, Objection> {
-    /// Runs `ask` to get the base's answers.
+    /// Runs `ask`, which sends client requests to the unchanged lab, and returns the requests with their answers.
     ///
     /// An error becomes `.failure`, so that the other checks can go on.
     static func ofBase(_ ask: () async throws -> Specification) async throws -> Self {

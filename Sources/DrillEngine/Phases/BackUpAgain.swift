@@ -8,6 +8,8 @@ struct BackUpAgain: Phase {
 
     /// Takes the case's backup again after the recovery, and fails the case if that does not work.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        // The backup is tested if the manifest has `schema: 3` or higher. It is also taken between the two faults of
+        // the variant "struck twice", because the second recovery needs it.
         let rulesRequireBackup = record.rules?.areEnforced == true
         let isBeforeSecondFault = lab.round == .first
         guard let backup, rulesRequireBackup || isBeforeSecondFault else { return }

@@ -15,7 +15,8 @@ struct Inject: Phase {
 
     /// Injects the fault, and records how many seconds of writes each store may lose.
     ///
-    /// A relapse is a second fault in the middle of the recovery. It keeps the times that the first fault has recorded.
+    /// Some cases inject a second fault during the recovery (`isRelapse`). It does not change the recorded time of the
+    /// fault, so the recovery time still counts from the first one.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if isRelapse {
             try await inject(from: "the middle of the recovery", in: lab, &record)
@@ -34,7 +35,7 @@ struct Inject: Phase {
 
     /// Prepares and injects the fault, and returns the moment when the injection began.
     ///
-    /// - Parameter state: Describes for the journal what the lab was doing before.
+    /// - Parameter state: What the lab was doing before the fault, such as "steady state". It is only used in the log.
     @discardableResult
     private func inject(from state: String, in lab: CaseLab, _ record: inout CaseRecord) async throws
         -> Double
@@ -55,9 +56,11 @@ struct Inject: Phase {
     /// - Parameter moment: The time of the fault, in seconds since the start of the case.
     private func allowedLoss(at moment: Double, _ record: CaseRecord) -> [String: Double] {
         var seconds = fault.allowedLoss
-        // The restore of these stores discards the writes made after the fault. They may lose 0 s from before it.
+        // A store listed under `discards` may lose the writes made after the fault. That does not cover earlier writes,
+        // so its allowed loss is 0 s unless the fault allows more.
         for store in record.rules?.discards ?? [] where seconds[store] == nil { seconds[store] = 0 }
-        // A lagging replica may lack any write of this case, so allow all the time up to the fault.
+        // A store that fails over to a delayed replica may lose any write from before the fault. So its allowed loss is
+        // the time from the start of the case to the fault.
         for store in record.rules?.lagging ?? [] { seconds[store] = moment }
         // A store that is restored from the backup may lose the writes since that backup.
         for store in backup?.stores ?? [] { seconds[store] = record.backedUp.map { moment - $0 } }
@@ -71,13 +74,16 @@ struct Inject: Phase {
 struct Confirm: Phase {
     let cause = Verdict.Cause.fault
     let fault: any FaultInjector
-    /// A backup to take while the lab is damaged, as if nobody had noticed the fault; only set in a `foundLate` variant.
+    /// A backup to take after the fault, as if nobody had noticed the damage yet.
+    ///
+    /// It is nil except in the bad-night variant "found late".
     var lateBackup: Scenario.Backup?
     var isRelapse = false
 
     /// Checks that the fault has taken effect, and records that.
     ///
-    /// A relapse (a second fault during the recovery) is only confirmed and written to the journal.
+    /// For a second fault during the recovery (`isRelapse`), the confirmation is only logged. The record keeps the
+    /// details of the first fault.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let seen = try await provingNothing(.notConfirmed, "the fault was not confirmed") {
             try await fault.confirm()
@@ -93,7 +99,9 @@ struct Confirm: Phase {
         try await workBeforeSection(confirmedAt: moment, in: lab, &record)
     }
 
-    /// Inspects the damage, and takes the late backup if there is one; this does not count as recovery time.
+    /// Does the drill's own work between the fault and the runbook's first step, which does not count as recovery time.
+    ///
+    /// It records what the fault has damaged. In the bad-night variant "found late", it also backs up the damaged lab.
     private func workBeforeSection(confirmedAt moment: Double, in lab: CaseLab, _ record: inout CaseRecord)
         async throws
     {
@@ -104,7 +112,10 @@ struct Confirm: Phase {
         record.draft.addWait(lab.now - moment)
     }
 
-    /// Finds out which stores and files the fault has damaged, and waits until the lab has reacted to the fault.
+    /// Finds out which stores and files the fault has damaged.
+    ///
+    /// Then it waits for automatic reactions to the fault, such as a sync by Argo CD. In production, these would also
+    /// happen before an operator begins.
     private func observeDamage(confirmedAt moment: Double, in lab: CaseLab, _ record: inout CaseRecord)
         async throws
     {

@@ -3,8 +3,9 @@ import Judges
 
 /// Runs the first fault and recovery of a case whose fault strikes twice.
 ///
-/// This recovery only has to finish, because the ordinary case already judges it. The second recovery may replace what
-/// the first one left behind. So it is compared with the lab before both faults.
+/// The first recovery only has to make the lab healthy, because the ordinary case already checks it in full. The survey
+/// after the second recovery is compared with the survey from before the first fault. That is because the second
+/// recovery may replace files that the first one has left behind.
 struct FirstStrike: Phase {
     let cause = Verdict.Cause.fault
     let scenario: Scenario
@@ -12,7 +13,8 @@ struct FirstStrike: Phase {
 
     /// Breaks and recovers the lab a first time, if the case's fault strikes twice.
     ///
-    /// This round has its own clients and its own record. Only its survey and its steps go into the case's record.
+    /// This first round uses separate clients and a copy of `record`. Only its survey and its list of steps are copied
+    /// back.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let strikesTwice = lab.round == .second
         guard strikesTwice else { return }
@@ -23,7 +25,8 @@ struct FirstStrike: Phase {
         record.draft.steps = firstRoundRecord.draft.steps
         if let ending = firstRoundRecord.ending {
             try Task.checkCancellation()
-            throw ending.led(by: ending.result == .failed ? "after the first fault, " : "")
+            let prefixOfReason = ending.result == .failed ? "after the first fault, " : ""
+            throw ending.led(by: prefixOfReason)
         }
         lab.say("the same fault comes again")
     }

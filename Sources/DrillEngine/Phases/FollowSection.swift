@@ -7,8 +7,8 @@ import Runbooks
 
 /// Follows the section of the runbook exactly as it is written.
 ///
-/// Some cases inject a second fault after a certain step, which is a relapse. The section is then followed up to that step,
-/// and after the relapse it is followed again from its beginning.
+/// Some cases inject a second fault in the middle of the section. The steps before that fault run first. After the
+/// fault, the section starts again from its first step.
 struct FollowSection: Phase {
     let cause = Verdict.Cause.section
     let scenario: Scenario
@@ -44,16 +44,17 @@ struct FollowSection: Phase {
         player.bindings = plan.bindings
         player.slips = plan.slips
         if record.withholdsOutput { player.backupOutput = lab.backupOutput }
-        // Redundant stores must accept writes while a machine is broken, so check them before its repair.
+        // A store with a replica must keep accepting writes while one machine is broken. Check that before a manual
+        // step repairs the machine.
         player.beforeTouchingMachines = { [fault] in
             try await Self.requireWrites(to: fault?.survivors ?? [], since: confirmed, in: lab)
         }
         return player
     }
 
-    /// Follows the section up to the step after which a second fault strikes, and then injects and confirms that fault.
+    /// Runs the first steps of the section, and then injects and confirms the case's second fault (its relapse).
     ///
-    /// Such a fault is a relapse. Nothing is done if the case has none.
+    /// Most cases have no second fault, and this function then does nothing.
     private func followUntilRelapse(with player: SectionPlayer, in lab: CaseLab, _ record: inout CaseRecord)
         async throws
     {
@@ -69,9 +70,10 @@ struct FollowSection: Phase {
         try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
     }
 
-    /// Whether writes are certainly lost, given that the case requires a loss notice.
+    /// Whether an error message may claim that writes are lost, when the section has not printed its required text.
     private func isLossCertain(in lab: CaseLab, _ record: CaseRecord) -> Bool {
-        // A lab written in Swift requires the notice only after a real loss. A manifest may require it for any reason.
+        // A lab that is defined in Swift requires that text only in cases that lose writes. A manifest can require any
+        // text with `mustReport`, so there a loss is only assumed if the case has taken a backup.
         let isFromManifest = lab.system is any ProbedSystem
         let hasTakenBackup = record.backedUp != nil
         return !isFromManifest || hasTakenBackup
@@ -79,11 +81,12 @@ struct FollowSection: Phase {
 
     /// Checks that the section has printed the required message about lost writes.
     ///
-    /// If it has not, a complaint is stored in `record.section.silence`. `Settle` fails the case for it later.
+    /// If the message is missing, the problem is stored in `record.section.silence`. The later phase `Settle` then
+    /// fails the case.
     ///
     /// - Parameters:
     ///   - outputs: What each step has printed.
-    ///   - isLossCertain: Whether the complaint about a missing message may say that writes are lost.
+    ///   - isLossCertain: Whether to begin the description of that problem with "writes are lost".
     private func checkLossNotice(
         _ notice: Scenario.LossNotice, in outputs: [String], isLossCertain: Bool, _ record: inout CaseRecord
     ) {
@@ -117,9 +120,10 @@ struct FollowSection: Phase {
 }
 
 extension CaseRecord {
-    /// Notes that the section has reached its end, or that the recovery is left to a person.
+    /// Records that the section has ended at `moment`.
     ///
-    /// A recovery by hand gets no end time here. `Settle` sets it when the probes succeed.
+    /// If a person repairs the lab by hand instead, the end time is not known yet. The phase `Settle` records it later,
+    /// when the probes succeed.
     mutating func endSection(of scenario: Scenario, at moment: Double) {
         ledger.mayExceedBudget = scenario.lossNotice?.mayExceedBudget == true
         section.isFollowed = true
@@ -156,18 +160,21 @@ extension SectionPlayer {
         record.section.humanSeconds += outcome.humanMinutes * 60
     }
 
-    /// Returns what the sandbox lacked for the failed last step; nil if the sandbox is not to blame.
+    /// Explains a step that failed only because the sandbox lacks something, such as an Ansible module.
+    ///
+    /// - Returns: Nil if the failure counts against the runbook.
     private func lackOfSandbox(shownBy outcome: SectionOutcome, _ record: CaseRecord) async -> Explanation? {
-        // This needs `schema: 4` or higher in the manifest.
-        let rulesAllowExcuse = record.rules?.accountsForDamage == true
-        // A section that was altered on purpose may have lost the step that installs the missing thing.
+        // A failed step is blamed on the sandbox only if the manifest has `schema: 4` or higher.
+        let mayBlameSandbox = record.rules?.accountsForDamage == true
+        // Never blame the sandbox in a mutation test, which removes steps on purpose. A removed step may be the one
+        // that installs the missing tool.
         let isSectionAltered = record.draft.mutation != nil
-        guard rulesAllowExcuse, !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
+        guard mayBlameSandbox, !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
         return await (system as? any ProbedSystem)?.lack(shownBy: lastStep)
     }
 }
 
-/// Records that a person has taken the place of the section.
+/// Records that a person will repair the lab by hand, as in `drillctl break`, so the section's steps are not run.
 struct HandOver: Phase {
     let cause = Verdict.Cause.section
     let scenario: Scenario

@@ -17,19 +17,22 @@ private actor JobWatch {
     /// Surveys the lab after a job, and records any new damage; returns false if the survey was skipped.
     func check(after job: EndedJob) async -> Bool {
         let isUnchanged = existsInBase(job.id) && !job.readsChangedFile
-        // A survey takes seconds. So several unchanged jobs in a row share one survey.
+        // A survey takes seconds, so skip it between two jobs that existed before the change, unless this job reads a
+        // changed file. A later survey then covers this job too.
         if isUnchanged, let next = job.next, existsInBase(next) {
             unsurveyed.append(job.id)
             return false
         }
         let differences = await newDifferences()
-        // A new or changed job gets the blame alone. Otherwise any job since the last survey may have done the damage.
+        // If the change has added or affected this job, blame only this job for the damage. Otherwise, also suspect the
+        // jobs that have run since the last survey.
         let otherSuspects = isUnchanged ? unsurveyed : []
         damage += differences.map { JobDamage($0, by: job.id, or: otherSuspects) }
         unsurveyed = []
         return true
     }
 
+    /// Whether the scheduled job with this id already existed before the change.
     private func existsInBase(_ id: String) -> Bool {
         record.change?.savedBefore?.jobs.contains { $0.id == id } == true
     }

@@ -3,14 +3,18 @@ import Judges
 
 /// The backup files from production that a case restores.
 package struct RealBackups: Sendable {
-    /// The name of the Git setting that shows the lab's output, even though it may contain production's data.
+    /// The name of the `git config` setting with which a user asks to see the lab's output.
+    ///
+    /// That output is normally hidden after a restore of a production backup, because it may contain real data.
     package static let outputSetting = CaseRecord.outputSetting
 
     let files: [Verdict.Backup]
     /// Whether the operator wants to see what commands print, and the machines' logs.
     let keepsOutput: Bool
 
-    /// Creates the list of backups; with `keepsOutput`, the operator may see the lab's output.
+    /// Creates the list of backups.
+    ///
+    /// If `keepsOutput` is true, the user sees the output of the lab's commands, although it may contain real data.
     package init(files: [Verdict.Backup], keepsOutput: Bool) {
         self.files = files
         self.keepsOutput = keepsOutput

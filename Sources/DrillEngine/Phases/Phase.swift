@@ -7,7 +7,9 @@ import Judges
 protocol Phase: Sendable {
     /// The cause that the verdict names if the phase throws an error that is not an `Objection`.
     var cause: Verdict.Cause { get }
-    /// Whether this phase helps to explain a failed change, and so still runs after the failure.
+    /// Whether this phase still runs after an applied change has failed a check.
+    ///
+    /// A survey does, for example, because it shows what the failed change has damaged.
     var explainsFailure: Bool { get }
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws
@@ -33,6 +35,8 @@ extension CaseLab {
 }
 
 /// Runs `body`, and turns its error into the verdict `unproven`, with the reason "<words>: <error>".
+///
+/// A `DrillEnding` or an `Objection` already carries a verdict, so it is thrown unchanged.
 func provingNothing<Value>(_ cause: Verdict.Cause, _ words: String, ifThrowing body: () async throws -> Value)
     async throws -> Value
 {

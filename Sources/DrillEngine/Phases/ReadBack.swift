@@ -12,8 +12,8 @@ struct ReadBack: Phase {
         if occasion == .recovered { lab.say("reading every write back") }
         try await lab.clients.end()
         do { try await lab.clients.readBack() } catch {
-            // Record the partial reading, so that the verdict's counts match the clients' journal.
-            // This is needed only after a reboot. Before one, `WindUp` makes up for a failed reading.
+            // Reading back has failed partway. After a reboot, record what was read, so that the verdict's counts match
+            // the file of writes. Before a reboot, the last phase (`WindUp`) tries the reading again.
             if occasion == .booted { try? Self.recordReading(.broken, in: lab, &record) }
             throw error
         }

@@ -7,7 +7,9 @@ struct Reboot: Phase {
     let cause = Verdict.Cause.restart
     /// How long the lab's services may take to start after the boot.
     let timeout: Duration
-    /// The drill's `Settle` phase, for repeating its checks after the boot; nil in `drillctl apply`.
+    /// The phase that checked the lab after the recovery, kept so that its checks can be repeated after the reboot.
+    ///
+    /// It is nil in `drillctl apply`, which has no recovery.
     var settling: Settle?
 
     /// Reboots the machines and checks the lab again, or notes in the verdict why the reboot is left out.
@@ -28,12 +30,12 @@ struct Reboot: Phase {
         do {
             try await restartAndCheck(system, in: lab, &record)
         } catch let error where !Task.isCancelled && !alreadyNamesBoot(error) {
-            // The reason must say that the problem appeared only after the boot.
+            // Reword the error, so that the verdict says that the problem appeared only after the reboot.
             throw Objection(error, cause: .health).afterBoot(in: record)
         }
     }
 
-    /// Whether the error is an objection that already has the restart as its cause.
+    /// Whether the error already names the reboot as its cause, and so needs no rewording.
     private func alreadyNamesBoot(_ error: any Error) -> Bool { (error as? Objection)?.cause == cause }
 
     /// Restarts the machines, and repeats the checks of the lab's health, the fault, the writes and the survey.
@@ -45,10 +47,12 @@ struct Reboot: Phase {
                 record.change?.failedAtBoot = error.names
                 throw error
             }
+            // Repeat the case's own `expect` check, if it has one.
             _ = try await settling?.expectation?()
         }
         try await settling?.awaitEndOfFault(in: lab, &record)
         try await lab.run([ReadBack(occasion: .booted)], filling: &record)
+        // Each store must also accept a new write.
         try await requireSuccess(in: lab, record) { try await LedgerClients.write(to: system) }
         try await Survey(settling: timeout).run(in: lab, &record)
     }
@@ -59,7 +63,8 @@ struct Reboot: Phase {
     {
         let began = lab.now
         do { try await body() } catch let error where isBlamedOnBoot(error) {
-            // In `drillctl apply`, add details about the broken services. If a systemd unit has failed, `error` has them.
+            // In `drillctl apply`, look up which services are broken, and add them to the reason. That is not needed if
+            // a systemd unit has failed at boot, because `error` then already describes that unit.
             let isAppliedChange = record.change != nil
             let hasUnitFailed = (error as? FailedBoot)?.isTimeout == false
             if isAppliedChange, !hasUnitFailed {
