@@ -9,7 +9,9 @@ struct RestoreFirst: Phase {
     let one: DrillCase
     let plan: DrillPlan
 
-    /// Runs the drill that restores the lab; if it does not succeed, the change is unproven.
+    /// Runs a drill that restores the lab's data, before `drillctl apply` applies a change to that data.
+    ///
+    /// If the drill ends early, the change is not applied, and its verdict is `unproven`.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let lab = try lab.forFirstRound()
         let scenario = try lab.system.scenario(of: one)
@@ -22,6 +24,7 @@ struct RestoreFirst: Phase {
         guard let ending = drillRecord.ending else { return }
         try Task.checkCancellation()
         lab.backupOutput.show(ending.reason)
+        // The reason may quote data from a production backup, which must stay out of the verdict.
         let shownEnding = drillRecord.mayQuoteBackup ? ending.withheld : ending
         throw Objection.unproven(
             .section,

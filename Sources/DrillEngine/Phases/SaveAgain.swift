@@ -4,7 +4,7 @@ import Surveys
 
 /// Checks that scheduled jobs, such as backups, still work after a recovery has changed settings, accounts or roles.
 ///
-/// This phase comes last, because a job may stop a service. A later survey would also see the jobs' effects as damage.
+/// This phase comes last, because a job may stop a service or change data. A later survey would report that as damage.
 struct SaveAgain: Phase {
     let cause = Verdict.Cause.backup
 
@@ -26,7 +26,7 @@ struct SaveAgain: Phase {
         // An error in this block makes the case unproven, but does not end it.
         try await record.doubting(cause, "it is not known what the jobs save after the recovery") { record in
             let saved = try await lab.runJobs(jobs, surveyedAs: lastSurvey, &record)
-            // Without jobs there is nothing to compare. A removed job is reported by the survey.
+            // Without jobs there is nothing to compare. If the recovery has removed a job, the survey reports that.
             guard !saved.jobs.isEmpty else { return }
             record.survey?.savedBefore = try await healthyLab.savedData(by: jobs, in: .beside) {
                 lab.say("running the scheduled jobs without the fault, to see what they save")

@@ -16,11 +16,12 @@ struct Settle: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if !plan.isByHand { lab.say("waiting until the lab is healthy") }
         var probesSucceededAt = try await awaitRecovery(in: lab, &record)
-        // The fault has outlasted the health checks, so measure the recovery time again.
+        // If the fault went away only after the lab became healthy, the recovery took longer. So measure it again.
         if try await awaitEndOfFault(in: lab, &record) == .goneLate {
             probesSucceededAt = try await awaitRecovery(in: lab, &record)
         }
-        // A recovery by hand has no last step, so it ends when the probes succeed.
+        // `followed` is the time at which the section ended. If a person has recovered the lab by hand, it is still
+        // nil, and the time of the successful probes is used.
         record.followed = record.followed ?? probesSucceededAt
         // Each store must accept a new write. This wait is usually short, because the clients are still writing.
         try await awaitWrites(since: probesSucceededAt, in: lab) { [record] in
@@ -42,7 +43,7 @@ struct Settle: Phase {
             end = try await endOfFault(record)
         } catch let error as FaultRemains {
             let wait = lab.wait(since: began)
-            if await excuseIfServiceHasMoved(error, in: lab, &record) {
+            if await ignoreFolderIfServiceMoved(error, in: lab, &record) {
                 return try await awaitEndOfFault(in: lab, &record)
             }
             throw await objection(to: error, after: wait, in: lab, record)
@@ -59,17 +60,20 @@ struct Settle: Phase {
         return end
     }
 
-    /// Stops checking a damaged folder if its service has moved elsewhere with all its files.
+    /// Stops looking for the fault in a folder that its service no longer uses.
+    ///
+    /// For example, a database has moved from a damaged disk to another machine, with all its files. The old folder may
+    /// then stay damaged.
     ///
     /// - Returns: Whether the service has moved.
-    private func excuseIfServiceHasMoved(_ remains: FaultRemains, in lab: CaseLab, _ record: inout CaseRecord)
-        async -> Bool
-    {
+    private func ignoreFolderIfServiceMoved(
+        _ remains: FaultRemains, in lab: CaseLab, _ record: inout CaseRecord
+    ) async -> Bool {
         guard let (machine, path) = remains.folder, let after = await survey(of: lab, record),
-            let home = record.survey?.before.newHome(of: path, on: machine, in: after)
+            let newMachine = record.survey?.before.newHome(of: path, on: machine, in: after)
         else { return false }
         record.draft.noteOnce(
-            "The fault stays on \(path) of \(machine). Its service has moved to \(home), with all its files."
+            "The fault stays on \(path) of \(machine). Its service has moved to \(newMachine), with all its files."
         )
         (fault as? any RecheckedFault)?.forget(folder: path, on: machine)
         return true
@@ -80,7 +84,8 @@ struct Settle: Phase {
         to remains: FaultRemains, after wait: Objection.Wait, in lab: CaseLab, _ record: CaseRecord
     ) async -> Objection {
         let lost = await lostData(in: lab, record)
-        // `remains.next` is advice in case of a false alarm. If data is lost, the alarm is real.
+        // `remains.next` tells the user what to do if the check is wrong and the fault is really gone. Lost data shows
+        // that the check is right, so the advice is then left out.
         let advice = lost.isEmpty ? remains.next : nil
         let signs = Explanation(lost + [remains.sign], next: advice)
         return .failed(.faultRemains, "\(FaultRemains.words): \(signs)", after: wait)
@@ -104,9 +109,11 @@ struct Settle: Phase {
     private func awaitRecovery(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
         let began = lab.now
         var health = try await awaitHealth(of: lab)
-        // The lab may break again during the wait for its baseline. So check its health after each such wait.
+        // The baseline is the state that a recovery must not change, such as the settings of a database. The lab may
+        // break again during the wait for that state, so check its health after each wait.
         while try await hadToWaitForBaseline(lab) { health = try await awaitHealth(of: lab) }
-        // The section did not print its warning about lost writes. This is checked after the health, which matters more.
+        // The case fails if the section had to warn about lost writes and did not. An unhealthy lab is the more
+        // important failure, so the health is checked first.
         if let missingLossNotice = record.section.silence {
             throw Objection.failed(
                 .section, Explanation([missingLossNotice]), withoutOutput: Explanation([missingLossNotice]))
@@ -123,6 +130,9 @@ struct Settle: Phase {
     }
 
     /// Records the recovery time: how long it took from the fault to a healthy lab.
+    ///
+    /// Delays that the drill itself has caused are subtracted. The time that a person would need for the manual steps
+    /// is added.
     private func recordRecoveryTime(healthyAt healthy: Double, in record: inout CaseRecord) {
         record.healthy = healthy
         let sinceFault = healthy - (record.injected ?? 0)
@@ -153,11 +163,12 @@ struct Settle: Phase {
     private func objection(toUnhealthyLab error: any Error, checkedSince began: Double, in lab: CaseLab)
         -> Objection
     {
-        // This shorter reason is used if the lab's output must stay out of the verdict.
+        // The lab's output may contain data from a production backup. The verdict then gets this reason, which has only
+        // the names of the failed checks.
         let namesOnly: Explanation? = (error as? Unhealthy).map { unhealthy in
             "\(complaint): \(unhealthy.names.joined(separator: ", "))"
         }
-        // A `WaitError` knows how long its own wait has lasted.
+        // If one check has timed out, the verdict reports only the wait for that check, and not the time since `began`.
         let waitBegan = (error as? WaitError).map { lab.now - $0.waited.seconds } ?? began
         return .failed(
             cause, "\(complaint): \(error)", withoutOutput: namesOnly, after: lab.wait(since: waitBegan))
@@ -200,8 +211,8 @@ struct Settle: Phase {
         }
         let deadline = ContinuousClock.now + (plan.isByHand ? plan.settling : .seconds(30))
         var comparisons = 0
-        // On a busy host, one comparison may use up the deadline. So allow at least three, and interrupt none.
-        // A comparison cannot hang, because each of its commands has a timeout.
+        // On a busy host, a single comparison may last until the deadline. So at least three comparisons are allowed.
+        // They need no overall timeout, because each of their commands has its own.
         func mayCheckAgain() -> Bool { comparisons < 3 || .now < deadline }
         while true {
             comparisons += 1
@@ -212,9 +223,11 @@ struct Settle: Phase {
         }
     }
 
-    /// Describes how the lab differs from its baseline; nil if it matches.
+    /// Describes how the lab differs from its baseline, the state that a recovery must not change; nil if it matches.
     ///
-    /// If the lab is not ready for the comparison, the result is the text of the error.
+    /// An error that may go away is returned as a difference, so that the caller tries again.
+    ///
+    /// - Parameter mayCheckAgain: Whether the caller has a try left. If not, an error in reaching a machine is thrown.
     private func difference(from baseline: any Baseline, in lab: CaseLab, mayCheckAgain: () -> Bool)
         async throws -> String?
     {
@@ -223,14 +236,16 @@ struct Settle: Phase {
         } catch let error where error is DrillError || error is NotYet {
             return "\(error)"
         } catch let error where (error is ControlError || error is MachineError) && mayCheckAgain() {
-            // The machine may be slow, or a person may just have switched it off.
+            // A machine did not answer. It may be slow, or a person may just have switched it off. So try again.
             return "\(error)"
         }
     }
 }
 
 extension FaultInjector {
-    /// Calls `isGone()` until it returns true, or only once if this fault has no such check.
+    /// Calls `isGone()` until it returns true.
+    ///
+    /// If the first call returns nil, this fault cannot be checked, and the result is a note for the verdict.
     fileprivate func askUntilGone(within timeout: Duration) async throws -> FaultEnd {
         switch try await isGone() {
         case nil: return .noted("It was not checked whether the fault is gone, only that the lab is healthy.")

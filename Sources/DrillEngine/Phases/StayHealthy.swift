@@ -5,7 +5,9 @@ import Judges
 /// Watches the units and containers that have died since the fault or the change.
 struct WatchCrashes: Phase {
     let cause = Verdict.Cause.health
-    /// Whether newly started services are watched too, and old crash loops are ignored; true in `drillctl apply`.
+    /// Whether the services that a change has started are watched too; true only in `drillctl apply`.
+    ///
+    /// If true, services that kept crashing before the change are ignored.
     var watchesNew = false
 
     /// Watches the services for a while, and records which of them keep crashing or stay down.
@@ -22,14 +24,18 @@ struct WatchCrashes: Phase {
         record.crashes.mustBeginCalm = system.mustBeginCalm
     }
 
-    /// Returns a watch for the services that have crashed since `injected`, the moment of the fault or the change.
+    /// Creates the `CrashWatch` that observes the services which have crashed since the fault or the change.
     ///
-    /// After a change, it also watches newly started services, and ignores those that kept crashing before.
+    /// In `drillctl apply`, it also observes newly started services. There it ignores services that kept crashing
+    /// before the change.
+    ///
+    /// `injected` is the time of the fault or the change.
     private func makeWatch(
         of system: any ProbedSystem, since injected: Double, in lab: CaseLab, _ record: CaseRecord
     ) -> CrashWatch {
-        let isWithheld = record.withholdsOutput
-        let ignored = watchesNew ? record.crashes.restless : []
+        let mustHideLabOutput = record.withholdsOutput
+        let loopingBefore = record.crashes.restless
+        let ignored = watchesNew ? loopingBefore : []
         return CrashWatch(
             services: {
                 let services = try await system.services(
@@ -40,7 +46,7 @@ struct WatchCrashes: Phase {
                 guard watchesNew, let uptime = service.uptime else { return false }
                 return uptime < lab.now - injected
             },
-            say: { line in lab.say(isWithheld ? "watching what was restarted" : line) })
+            say: { line in lab.say(mustHideLabOutput ? "watching what was restarted" : line) })
     }
 }
 

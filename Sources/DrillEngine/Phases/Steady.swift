@@ -37,7 +37,8 @@ struct FirstSurvey: Phase {
     private func firstSurvey(of system: any SurveyedSystem, in lab: CaseLab, withData: Bool) async throws
         -> LabSurvey
     {
-        // The sandbox may have been surveyed, with its data, while it waited for this case. Reuse that survey if it fits.
+        // A sandbox that was started in advance may already have a survey with data. That survey is out of date if
+        // `scenario.arrange` has changed the lab since.
         let hasAlteredLab = scenario.arrange != nil
         if let early = lab.draft.earlyReading, withData, !hasAlteredLab { return early.survey }
         return try await provingNothing(cause, unhealthy) {
@@ -51,7 +52,8 @@ struct FirstSurvey: Phase {
         for block in plan.section.steps.flatMap(\.blocks) { paths.addPaths(in: block.script, on: nil) }
         survey.named = paths
         for request in plan.section.requests {
-            // Only a plain GET can run without the rest of its section, so only that can be repeated in a quiet run.
+            // A quiet run repeats only simple GET requests. Any other request may depend on earlier steps of the
+            // section.
             let canRunAlone = request.alone != nil
             if canRunAlone {
                 survey.plainRequests.append(request.place)
@@ -68,11 +70,13 @@ struct StartClients: Phase {
 
     /// Starts the clients, and meanwhile finds the services that are already in a crash loop.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        let secondsToLookBack = [Service].memory
         async let crashedServices = try? (lab.system as? any ProbedSystem)?.services(
-            since: [Service].memory, onlyDeaths: true)
+            since: secondsToLookBack, onlyDeaths: true)
         let complaint = record.isDrill ? unhealthy : "the base's lab was not healthy at the start"
         try await provingNothing(cause, complaint) { try await lab.clients.begin() }
-        record.crashes.restless = await crashedServices?.restless ?? []
+        let namesInCrashLoop = await crashedServices?.restless
+        record.crashes.restless = namesInCrashLoop ?? []
     }
 }
 
@@ -86,7 +90,8 @@ struct Steady: Phase {
         async let earlyProbes = mayProbeWhileClientsStart ? scenario.steady() : nil
         try await StartClients().run(in: lab, &record)
         let began = lab.now
-        // Hold back an error of the probes. It is thrown inside `provingNothing`, which makes the case unproven.
+        // An error of the probes must make the case unproven. So it is stored here, and thrown below inside
+        // `provingNothing`, which turns any error into that verdict.
         let earlyResult: Result<[String: String]?, any Error>
         do { earlyResult = .success(try await earlyProbes) } catch { earlyResult = .failure(error) }
         try await provingNothing(cause, unhealthy) {
@@ -100,13 +105,13 @@ struct Steady: Phase {
 
     /// Whether the probes may run while the clients start, which saves time.
     private var mayProbeWhileClientsStart: Bool {
-        // A manifest's probes do not need the clients.
+        // The probes in `profile.yml` can succeed before any client has written. Only such a profile has `rules`.
         let isFromManifest = scenario.rules != nil
         let mustClientsWriteFirst = scenario.history != .zero
         return isFromManifest && !mustClientsWriteFirst
     }
 
-    /// Lets the clients write for the duration `scenario.history`.
+    /// Lets the clients write before the fault, for as long as the case asks in `scenario.history`.
     private func letClientsWrite(since began: Double, in lab: CaseLab) async throws {
         guard scenario.history > .zero else { return }
         lab.say("clients write for \(scenario.history.inWords) before anything happens")

@@ -14,7 +14,9 @@ struct Survey: Phase {
         let after: LabSurvey
         /// The comparison with all differences.
         let full: SurveyComparison?
-        /// The differences that count for the verdict; with a `schema` below 4 in `profile.yml`, some kinds are left out.
+        /// The comparison with only those differences that count for the verdict.
+        ///
+        /// With `schema: 4` or higher in `profile.yml`, more kinds of difference count than with a lower number.
         let counted: SurveyComparison
     }
 
@@ -33,6 +35,7 @@ struct Survey: Phase {
         } catch  where !rules.areEnforced && !Task.isCancelled {
             return record.note(quoting: "The lab could not be surveyed: \(error).")
         }
+        // The verdict reports how long the surveys took. Later surveys, such as the one after a reboot, do not count.
         if survey.readings.isEmpty { survey.seconds += lab.now - began }
         if record.surveysData { survey.reasonToRestart = compared.counted.reasonToRestart }
         survey.readings.append(reading(of: compared, since: began, ageBeforeSurvey: ageBeforeSurvey, in: lab))
@@ -45,7 +48,8 @@ struct Survey: Phase {
         _ system: any SurveyedSystem, with survey: SurveyRecord, by rules: RecoveryRules, withData: Bool,
         in lab: CaseLab
     ) async throws -> Compared {
-        // Services get 120 s to start, or 5 s if a difference is only a warning. `settling` may be shorter still.
+        // Services get 120 s to start. They get only 5 s if differences cannot fail the case. The wait is never longer
+        // than `settling`, the time that the lab has to become healthy.
         let timeout = min(settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
         var full: SurveyComparison?
         let (after, counted) = try await system.survey(
@@ -58,15 +62,16 @@ struct Survey: Phase {
         return Compared(after: after, full: full, counted: counted)
     }
 
-    /// Returns the record's entry for a survey.
+    /// Returns the entry that the case's record keeps for a survey.
     ///
-    /// Its `length` is the sandbox's age. A quiet run must last that long, because more data changes in a longer time.
+    /// The entry's `length` says how long the sandbox has run. A quiet run must run equally long, because more data
+    /// changes by itself in a longer time.
     private func reading(of compared: Compared, since began: Double, ageBeforeSurvey: Double, in lab: CaseLab)
         -> SurveyRecord.Reading
     {
-        // If a service has never started, the wait for it does not count.
-        let hasWaitedInVain = compared.counted.mayPass
-        let length = hasWaitedInVain ? ageBeforeSurvey : lab.draft.age
+        // If the survey has waited for a service that did not start, that waiting time is not added to `length`.
+        let gaveUpWaiting = compared.counted.mayPass
+        let length = gaveUpWaiting ? ageBeforeSurvey : lab.draft.age
         var reading = SurveyRecord.Reading(compared.after, length: length, wait: lab.wait(since: began))
         reading.comparison = compared.full
         return reading
@@ -132,15 +137,19 @@ struct TryRemakingFiles: Phase {
 }
 
 extension CaseLab {
-    /// Where a new sandbox runs: beside this sandbox if it must be kept, and otherwise instead of it.
+    /// How a new sandbox gets room on the host.
+    ///
+    /// It usually replaces this case's sandbox. If the user wants to keep the case's sandbox, both run side by side.
     var placeOfNextSandbox: QuietRuns.Place { draft.keepsLab ? .beside : .instead(of: system.sandbox) }
 
-    /// Records the state of the lab's files at `moment`, such as `\.afterFault`.
+    /// Takes a quick survey of the lab's files, and saves it in the record under `moment`, such as `\.afterFault`.
     ///
-    /// The verdict uses this to see which files were touched, for example by the fault.
+    /// The verdict compares these surveys, for example to see which files the fault has touched.
     func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {
-        let verdictUsesTrace = round != .second && record.rules?.areEnforced == true && record.surveysData
-        guard verdictUsesTrace, var survey = record.survey, let system = system as? any SurveyedSystem
+        // In a second round, the fault strikes again, or a change is applied to restored data.
+        guard round != .second else { return }
+        let verdictJudgesData = record.rules?.areEnforced == true && record.surveysData
+        guard verdictJudgesData, var survey = record.survey, let system = system as? any SurveyedSystem
         else { return }
         let began = now
         survey.history[keyPath: moment] = await system.traces(after: survey.before)

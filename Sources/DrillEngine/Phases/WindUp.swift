@@ -16,9 +16,10 @@ struct WindUp: Phase {
         await readBackIfEndedEarly(in: lab, &record)
         await lab.clients.abandon()
         if record.mayQuoteBackup { try lab.clients.withholdOutput() }
-        // Record how the host has disturbed the case.
+        // Record problems of the host that may have affected the case, such as a full disk or too little memory.
         await lab.host.complete(&record.host)
         for shortage in lab.system.sandbox.memoryShortages { record.draft.note("\(shortage).") }
+        // The case may have created new secrets. Read them, so that they are removed from the logs.
         lab.learnSecrets()
     }
 
@@ -27,35 +28,41 @@ struct WindUp: Phase {
         let hasFailedAfterFault = record.confirmed != nil && error != nil
         let hasBegunChange = record.injected != nil
         let mayHaveLostWrites = record.isDrill ? hasFailedAfterFault : hasBegunChange
-        guard mayHaveLostWrites, lab.system is any ProbedSystem, record.ledger.readings.isEmpty else {
-            return
-        }
+        let wasAlreadyReadBack = !record.ledger.readings.isEmpty
+        guard mayHaveLostWrites, lab.system is any ProbedSystem, !wasAlreadyReadBack else { return }
         if await lab.clients.readBackBrokenLab() { try? ReadBack.recordReading(.broken, in: lab, &record) }
     }
 
     /// Adds the likely causes of a failure to the verdict as advice.
+    ///
+    /// Nothing is added if the lab's output may contain data from a production backup.
     private func addLikelyCauses(in lab: CaseLab, _ record: inout CaseRecord) async {
-        guard let ending = record.ending, ending.result == .failed, let began = record.confirmed,
+        guard let ending = record.ending, ending.result == .failed, let confirmedAt = record.confirmed,
             !record.mayQuoteBackup, let system = lab.system as? any ProbedSystem
         else { return }
-        for cause in await system.likelyCauses(of: ending.reason, since: lab.now - began) {
+        for cause in await system.likelyCauses(of: ending.reason, since: lab.now - confirmedAt) {
             record.draft.advise(cause)
         }
     }
 
-    /// Returns the new value of `record.ending`: why the case ended early.
+    /// Returns the reason why the case ended early.
     ///
-    /// - Parameter isRefused: Whether the case was not allowed to begin, for example because its sandbox is not isolated.
+    /// The result is nil if there is no such reason, or if `Ruling` will report the reason itself.
+    ///
+    /// - Parameter isRefused: Whether the case was not allowed to begin, for example because its sandbox is not
+    ///   isolated.
     private func ending(of record: CaseRecord, isRefused: Bool) -> Objection? {
         guard let error else { return record.ending }
-        // An interrupted run closes all sandboxes. The errors from that count as a cancellation.
+        // When the user interrupts a run, all sandboxes are closed. Any error at that time counts as a cancellation.
         let reportedError: any Error = OpenSandboxes.areClosing ? CancellationError() : error
         let thrown = Objection(reportedError, cause: isRefused ? .start : cause)
         let isInterrupted = thrown.cause == .cutOff
         if isInterrupted { return record.cutOff ?? thrown }
-        // `Ruling` finds some objections in the record by itself, such as lost writes. Return nil for those.
+        // `Ruling` later judges the record, and finds some failures by itself, such as lost writes. This function
+        // returns nil for such a failure, so that it is not reported twice.
         let foundByRuling = Ruling.finalObjection(to: record)
-        // A phase's error wins over `thrown`, because the drill's body may have caught it and thrown another.
+        // Prefer the error that a phase has recorded. The drill's test code may have caught that error, and thrown a
+        // different one.
         if let errorOfPhase = record.ending { return errorOfPhase == foundByRuling ? nil : errorOfPhase }
         return foundByRuling == nil ? thrown : nil
     }

@@ -20,7 +20,7 @@ struct QuietRuns: Sendable {
     enum Place {
         /// The quiet run waits in the queue for room; this is for a case that has no sandbox yet.
         case queue
-        /// The case no longer needs this sandbox, so the quiet run ends it and takes its room.
+        /// The quiet run closes the case's sandbox, which is no longer needed, and uses the room that becomes free.
         case instead(of: Sandbox)
         /// The case's sandbox is still needed, so the quiet run's sandbox runs beside it.
         case beside
@@ -57,9 +57,10 @@ struct QuietRuns: Sendable {
 
     var plainPlan: QuietRun.Plan { .plain(restarts: mayReboot) }
 
-    /// Returns the plain quiet runs: the short ones that are the same for all cases.
+    /// Returns the short quiet runs that all cases of a lab share.
     ///
-    /// Longer runs in the cache are ignored on purpose. Otherwise a case's steps would depend on which cases ran before it.
+    /// The cache may also have longer runs from other cases. They are not returned, because a case must behave the same
+    /// whichever cases ran before it.
     func plain(in place: Place, say: @Sendable (String) -> Void) async throws -> [QuietRun] {
         try await shared.runs(of: plainPlan) {
             if let runs = await cachedPlainRuns() { return runs }
@@ -79,6 +80,7 @@ struct QuietRuns: Sendable {
     func explain(_ record: inout CaseRecord, in place: Place, say: (String) -> Void) async throws {
         var currentNeed = QuietRunNeed(of: record)
         while let need = currentNeed {
+            // First try the simplest plan that has not been tried yet, if the cache has its result.
             if let nextPlan = need.next, let run = await cached(nextPlan) {
                 currentNeed = add(run, for: need, to: &record)
                 continue
@@ -99,7 +101,7 @@ struct QuietRuns: Sendable {
         return QuietRunNeed(of: record)
     }
 
-    /// Returns the quiet run of each stage of ``plainPlan`` from the cache; nil if any of them is missing.
+    /// Returns the short quiet runs that all cases share from the cache; nil if any of them is missing.
     func cachedPlainRuns() async -> [QuietRun]? {
         var runs: [QuietRun] = []
         for stage in plainPlan.stages {
@@ -115,10 +117,11 @@ struct QuietRuns: Sendable {
         var run = made
         let inputsAndResult = try key.digest.utf8 + JSONEncoder().encode(made)
         run.id = String(inputsAndResult.sha256.prefix(16))
-        if run.doubt == nil {
+        let hadError = run.doubt != nil
+        if !hadError {
             try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
         }
-        // This is set after caching, so that a run that is later read from the cache is not fresh.
+        // `isFresh` means "just made, and not read from the cache". So it is set only after the run has been cached.
         run.isFresh = true
         return run
     }
@@ -129,19 +132,22 @@ struct QuietRuns: Sendable {
         }
     }
 
-    /// Runs the stages of a plan in a new sandbox, and passes the quiet run of each stage to `goesOn`.
+    /// Makes a quiet run in a new sandbox, and passes the result of each stage to `goesOn`.
     ///
-    /// It stops when `goesOn` returns false, or after a stage that had an error. Each stage without an error is cached.
+    /// For example, a run of 30 s has stages that end after 0 s, 10 s and 30 s. The run stops when `goesOn` returns
+    /// false, or after a stage that had an error. Each stage without an error is cached.
     private func make(_ plan: QuietRun.Plan, in place: Place, goesOn: (QuietRun) -> Bool) async throws {
         var remainingStages = plan.stages[...]
         do {
             try await lab.run(plan, in: place) { made in
                 let run = try await keep(made)
                 remainingStages.removeFirst()
-                return goesOn(run) && run.doubt == nil
+                let hadError = run.doubt != nil
+                return goesOn(run) && !hadError
             }
         } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
-            // Only an interruption is thrown. Any other error becomes the result of the stage that was running.
+            // Report the error as the result of the stage that was running. Errors from an interruption, such as
+            // Ctrl-C, are not caught here.
             _ = goesOn(QuietRun(remainingStages.first ?? plan, endedBy: error))
         }
     }

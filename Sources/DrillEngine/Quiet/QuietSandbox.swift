@@ -2,7 +2,10 @@ import Judges
 import Machines
 import Surveys
 
-/// A restored lab that goes through the stages of a quiet run, one after the other.
+/// A sandbox in which a quiet run takes place.
+///
+/// The run has stages, and each stage ends with a survey. For example, a run of 30 s is surveyed after 0 s, 10 s and 30
+/// s.
 struct QuietSandbox {
     private let lab: ScratchLab
     private let source: RestoredQuietLab
@@ -34,9 +37,9 @@ struct QuietSandbox {
     /// Runs the next stage of the plan, and returns what has changed by itself since the first survey.
     mutating func complete(_ stage: QuietRun.Plan) async throws -> QuietRun {
         Reporter.shared.quote("quiet run: \(stage.words)", of: source.title)
-        // The machines are restarted only once. The later stages just let the lab run longer after that boot.
-        let isStageOfBoot = stage.restarts && stage.seconds == 0
-        if isStageOfBoot {
+        // `stage.restarts` is also true for all stages after the reboot. Only the one with 0 seconds does the reboot.
+        let mustRebootNow = stage.restarts && stage.seconds == 0
+        if mustRebootNow {
             _ = try await system.restart()
             lastBoot = .now
         }
@@ -51,9 +54,10 @@ struct QuietSandbox {
 
     /// Does what a case also does to its lab: it runs the probes, takes the backup, and sends the section's requests.
     private mutating func useLabLikeACase() async throws {
-        // A probe can change data, for example by logging in.
+        // The quiet run must run the probes too, because a probe can change data, for example by logging in.
         _ = try await system.becomesHealthy(within: .seconds(120) * slowdown)
-        // A case takes its backup before the fault and again after the recovery. So the first two stages take it.
+        // A case takes two backups: before the fault and after the recovery. The quiet run also takes two, one in each
+        // of its first two stages.
         if completedStages < 2 { try await backup?.take() }
         if completedStages == 0, plan.repeatsRequests { hasFailedRequest = try await !repeatRequests() }
     }
@@ -75,7 +79,7 @@ struct QuietSandbox {
             run = QuietRun(stage, churn: Churn(from: first, to: running))
         }
         run.lacksRequest = hasFailedRequest
-        // The surveys themselves are kept only if the case is recorded for this project's own tests.
+        // The full surveys are needed only when the case is being saved as test data for this tool's own tests.
         run.surveys = source.isRecorded ? [first, running] + (run.surveys ?? []) : nil
         return run
     }
@@ -92,26 +96,30 @@ struct QuietSandbox {
 
     /// Surveys the lab after a boot, and returns what the boot has changed.
     ///
-    /// It tries twice to wait for the services. If one is still missing then, the run gets a doubt.
+    /// It waits up to two times for the services to start. If a service is still missing after that, the returned run
+    /// has an error that names the service.
     private func surveyAfterBoot(_ stage: QuietRun.Plan) async throws -> QuietRun {
-        // What changes by itself, such as a service that is not set to start at boot. The second try ignores these items.
-        var churn = Churn()
-        // Only the stage right after the boot waits in its first try. In later stages, 10 s or more have passed.
+        // The differences that appear without a fault, such as a service that is not set to start at boot. The first
+        // try finds them, so that the second try does not wait for them to go away.
+        var normalChanges = Churn()
+        // Right after the boot, the first try waits up to 30 s for the services. In a later stage, they have already
+        // had at least 10 s to start, so the first try does not wait.
         let firstTimeout = stage.seconds == 0 ? 30 : 0
         for timeout in [firstTimeout, 90] {
             let (afterBoot, _) = try await system.survey(
                 untilLike: first, within: .seconds(timeout) * slowdown, readsTwice: false
-            ) { current in SurveyComparison(from: first, to: current, churn: churn) }
-            churn = Churn(from: first, running: running, booted: afterBoot)
-            let haveAllStarted = churn.boot.late.isEmpty
+            ) { current in SurveyComparison(from: first, to: current, churn: normalChanges) }
+            normalChanges = Churn(from: first, running: running, booted: afterBoot)
+            let haveAllStarted = normalChanges.boot.late.isEmpty
             if haveAllStarted {
-                var run = QuietRun(stage, churn: churn)
+                var run = QuietRun(stage, churn: normalChanges)
                 run.surveys = [afterBoot]
                 return run
             }
         }
-        let late = churn.boot.late.joined(separator: ", ")
+        let late = normalChanges.boot.late.joined(separator: ", ")
         return QuietRun(
-            stage, churn: churn, doubt: "even without a fault, these are missing 2 min after a boot: \(late)")
+            stage, churn: normalChanges,
+            doubt: "even without a fault, these are missing 2 min after a boot: \(late)")
     }
 }

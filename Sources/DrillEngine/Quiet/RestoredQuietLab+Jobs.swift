@@ -40,13 +40,14 @@ extension RestoredQuietLab {
         return savedData
     }
 
-    /// Whether another run of the jobs would give the same result.
+    /// Whether the result of the jobs may be cached, because running them again would give the same result.
     private func isWorthCaching(_ savedData: SavedData) -> Bool {
         savedData.jobs.allSatisfy { job in
-            // A chance failure must not be cached: the job would count as already broken, and no change would be blamed.
-            // `neverRuns` is no chance failure, because the scheduler never starts that job.
+            // A job may fail once by chance. If that were cached, the job would count as always broken, and a change
+            // that really breaks it would pass. But a job that the scheduler never starts fails every time.
             let mayHaveFailedByChance = job.failure != nil && job.neverRuns != true
-            // The schedule may become readable later, once the user installs python3-croniter.
+            // A job's schedule cannot be read without python3-croniter. The result changes if the user installs that
+            // package.
             let hasUnreadSchedule = job.unreadSchedule != nil
             return !mayHaveFailedByChance && !hasUnreadSchedule
         }

@@ -13,14 +13,17 @@ struct RestoredQuietLab: QuietLab {
     let title: String
     /// The case whose backup the quiet runs take; nil if the profile declares no such case.
     var drillCase: DrillCase?
-    /// The section's plain GET requests; each is wrapped in a `Section`, so that it can run alone.
+    /// The simple HTTP GET requests of the case's section, which a quiet run repeats.
+    ///
+    /// Each request has the form of a `Section` with just that one command.
     var requests: [Section] = []
     /// The scheduled jobs that a quiet run starts; set only in `drillctl apply`.
     var jobs: (any ScheduledJobs)?
 
-    /// Whether a quiet run keeps its surveys, as test data for this project.
+    /// Whether a quiet run keeps its full surveys, as test data for this tool's own tests.
     ///
-    /// They are never kept in `drillctl apply` (where `jobs` is set), because its quiet runs can be too long.
+    /// This is always false in `drillctl apply`, whose quiet runs can be too long to keep. Only that command sets
+    /// `jobs`.
     var isRecorded: Bool { fixture.subject.settings.recordings != nil && jobs == nil }
 
     /// Returns the cache key of a quiet run, which has every input that can affect the run's result.
@@ -69,7 +72,7 @@ extension DrillFixture {
         guard let profile = environment.profile as? any SurveyedProfile else { return nil }
         let name = plan.declaredName
         let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
-        // A quiet run can repeat a plain GET. For any other request, `alone` is nil.
+        // A quiet run repeats only the section's simple HTTP GET requests. `alone` is nil for all other requests.
         let repeatableRequests = plan.section.requests.compactMap(\.alone)
         let lab = RestoredQuietLab(
             fixture: self, profile: profile, title: plan.title, drillCase: drillCase,
@@ -78,9 +81,10 @@ extension DrillFixture {
         return QuietRuns(lab: lab, cache: environment.cache, shared: plainQuietRuns, mayReboot: mayReboot)
     }
 
-    /// Waits until the short quiet runs that all cases share have been made or read from the cache.
+    /// Waits until the short quiet runs that all cases share are available.
     ///
-    /// A case calls this before it takes its own sandbox. So it does not need room for two sandboxes at the same time.
+    /// A case calls this before it starts its own sandbox. Otherwise it would need two sandboxes at the same time: its
+    /// own, and one for the quiet runs.
     package func awaitPlainQuietRuns(of plan: DrillPlan) async throws {
         _ = try await quietRuns(of: plan)?.plain(in: .queue) { plan.say("\(plan.title): \($0)") }
     }

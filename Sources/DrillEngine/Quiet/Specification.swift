@@ -29,15 +29,15 @@ struct Specification: Codable, Sendable {
         try await confirm(in: system)
     }
 
-    /// Drops the answers to the questions that did not always get the same answer when `other` was made.
+    /// Drops each answer that is known from `other` to change by itself, for example at each boot.
     ///
-    /// `other` is the specification of the same lab with different data. Its questions were repeated after a boot, so it
-    /// also shows which answers a boot changes.
+    /// `other` has the answers of the same lab before its data was restored from a backup.
     mutating func leaveOutWhatVaries(in other: Specification) { answers.leaveOut(other.answers.varying) }
 
     /// Asks all questions again, and drops each answer that differs from the earlier one.
     mutating func confirm(in system: any QuestionedSystem) async throws {
         let round = try await system.answers(untilLike: self)
+        // A busy host can cause a timeout by chance. The specification is then not cached.
         if answers.differsByTimeout(from: round) { mayBeChance = true }
         answers.confirm(by: round)
     }
@@ -53,7 +53,8 @@ extension QuietRuns {
         say("asking the healthy lab what its clients get")
         let asked = try await ScratchLab.with(lab.restore(in: place), of: lab.profile, ask)
         var specification = asked.specification
-        // Find out what the asking has changed. Ignore whatever also changes in a quiet run.
+        // Find out whether the questions have changed the lab, for example by raising a counter of visits. Changes that
+        // also happen in a quiet run do not count.
         let runsWithoutRestart = try await plain(in: place, say: say).filter { !$0.plan.restarts }
         let effectsOfAsking = SurveyComparison(
             from: asked.before, to: asked.after, churn: runsWithoutRestart.churn)

@@ -37,23 +37,24 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     public let relapse: String?
     /// Whether the case needs machines that enforce limits on memory and on the number of processes.
     package var needsLimits = false
-    /// Whether the lab wants limits on memory and processes for machines that are containers.
+    /// Whether the profile asks for limits on memory and processes when its machines are containers.
     ///
-    /// This does not matter for VMs, which always have such limits.
+    /// VMs always have these limits.
     package var limitsContainers = false
     /// Whether the case restores real backups from production; if so, nothing may leave its sandbox.
     package var readsRealBackups = false
     /// The manifest's settings for the bad-night variants of this case; nil without a manifest.
     package var night: NightTerms?
-    /// Whether a step that is marked `once` is always skipped when the operator starts the section over.
+    /// Whether the mark `once` on a step is enough to keep the step from being repeated.
     ///
-    /// If false, the step is skipped only if its text warns the reader not to repeat it.
+    /// This matters on a bad night, when the operator starts the section over. If false, the text of the step must also
+    /// have a warning, such as "Do not repeat this step."
     package var trustsOnce = false
-    /// The labels of the survey items that the recovery is allowed to change.
+    /// The differences between the surveys that this case allows, such as `db: table sessions`.
     package var mayDiffer: [String] = []
     /// The reason why this case does not restart the machines after the recovery; nil if it restarts them.
     package var skipRestart: String?
-    /// The bad-night variant that this case runs; nil for a plain case.
+    /// The bad-night variant that this case runs; nil for an ordinary case.
     package private(set) var variant: NightVariant?
 
     /// Describes a case; see the properties.

@@ -46,7 +46,8 @@ extension FaultInjector {
 
     /// A copy of this injector whose ``inject()`` does nothing.
     ///
-    /// It is for a control: ``confirm()`` must then see no fault, so that the case is unproven.
+    /// A control uses this copy to test ``confirm()``. Without a fault, ``confirm()`` must throw, and the case must be
+    /// unproven.
     public var switchedOff: any FaultInjector { SwitchedOffFault(fault: self) }
 }
 
@@ -57,6 +58,7 @@ private struct SwitchedOffFault: FaultInjector {
     var vantage: String { fault.vantage }
 
     func prepare() async throws { try await fault.prepare() }
+    /// Does nothing, because this fault is switched off.
     func inject() {}
     func confirm() async throws -> String { try await fault.confirm() }
 }

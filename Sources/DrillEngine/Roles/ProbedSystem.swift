@@ -9,7 +9,9 @@ package protocol ProbedSystem: SystemUnderTest {
     ///
     /// A `check` only observes. For example, it does not ask Argo CD to refresh an application.
     var probes: [(name: String, check: @Sendable () async throws -> Void)] { get }
-    /// Whether repeated crashes before the fault make a case unproven; otherwise they are only noted.
+    /// Whether a case is unproven if a service already keeps crashing before the fault.
+    ///
+    /// If false, the verdict only gets a note about that service.
     var mustBeginCalm: Bool { get }
 
     /// Runs the probes once more, shortly after they have succeeded.
@@ -24,14 +26,20 @@ package protocol ProbedSystem: SystemUnderTest {
     func probeWithoutMachine() async throws -> String?
     /// Returns sentences that say why a section may have failed; `seconds` is the time since the section began.
     func likelyCauses(of failure: String, since seconds: Double) async -> [String]
-    /// Explains a step that failed because the sandbox lacks something that production has; otherwise nil.
+    /// Explains a step's failure if the cause is something that only production has; otherwise nil.
+    ///
+    /// For example, the step may call a program that is not installed in the sandbox.
     func lack(shownBy step: StepRecord) async -> Explanation?
 }
 
 extension ProbedSystem {
+    /// By default, no broken services are known.
     package func brokenServices(since seconds: Double) async -> [BrokenService] { [] }
+    /// By default, no failed step is explained by something that the sandbox lacks.
     package func lack(shownBy step: StepRecord) async -> Explanation? { nil }
+    /// By default, no probe is known to need a machine that is off.
     package func probeWithoutMachine() async throws -> String? { nil }
+    /// By default, no causes of a failure are known.
     package func likelyCauses(of failure: String, since seconds: Double) async -> [String] { [] }
 }
 
@@ -45,7 +53,7 @@ package struct Service: Decodable, Sendable, Equatable {
         package var how: String
         /// How many seconds the service had run before this exit.
         ///
-        /// After `services(since: 60, ...)`, this is at most 60, because earlier time is not counted.
+        /// Only the requested period counts. For example, `services(since: 60, ...)` never reports more than 60.
         package var lived: Double
         /// How often the service has died.
         package var count: Int
@@ -69,9 +77,10 @@ package struct Service: Decodable, Sendable, Equatable {
 
 /// A fault that the engine checks again after the recovery.
 package protocol RecheckedFault: FaultInjector {
-    /// Finds out and remembers whether other checks, such as the lab's probes, also show the fault.
+    /// Checks whether the lab's probes fail while the fault is present, and remembers the result.
     ///
-    /// The engine calls this after it has confirmed the fault, so the fault is known to be present.
+    /// If they fail now, their later success is a sign that the fault is gone. The engine calls this right after it has
+    /// confirmed the fault.
     func didConfirm() async
     /// Waits until the lab's controllers, such as Argo CD, have reacted to the fault.
     ///

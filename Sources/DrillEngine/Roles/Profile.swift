@@ -40,7 +40,7 @@ public protocol Profile: Sendable {
 }
 
 extension Profile {
-    /// By default, a profile has no fidelity gates.
+    /// By default, a profile has no checks that its lab is like production (fidelity gates).
     public var gates: [FidelityGate] { [] }
 
     /// By default, the files in the profile's folder.

@@ -10,22 +10,23 @@ package import Surveys
 package protocol QuestionedSystem: SurveyedSystem {
     /// Chooses questions from a survey of the healthy lab, and returns them with the lab's answers.
     func chooseQuestions(by survey: LabSurvey) async throws -> (questions: Questionnaire, answers: Answers)
-    /// Asks the given questions, and returns the lab's answers.
+    /// Sends the given requests (questions) to the lab, and returns its answers.
     ///
-    /// - Parameter seconds: How long the lab has been healthy; only errors that its services have logged in that time count.
-    ///   Pass nil before any change or fault, to count all logged errors.
+    /// The answers include the errors that the lab's services have logged.
+    ///
+    /// - Parameter seconds: How long the lab has been healthy. Errors that were logged before that time are ignored.
+    ///   With nil, all logged errors count.
     func answers(to questions: Questionnaire, healthyFor seconds: Double?) async throws -> Answers
 }
 
 extension QuestionedSystem {
-    /// Repeats the questions until the lab gives the answers in `base` or the time is over, and returns the last answers.
+    /// Sends the requests (questions) in `base` to the lab, and tries again if an expected answer is missing.
     ///
-    /// The questions are repeated for up to 30 s, or longer on VMs, while a service does not answer at all. That service
-    /// may still be starting, even if all probes succeed. After a wrong answer, or a question that could not be asked, they
-    /// are repeated only once.
+    /// A service that does not answer at all may still be starting. It gets up to 30 s, or longer on VMs. A wrong
+    /// answer, or a request that could not be sent, causes only one more try. The answers of the last try are returned.
     ///
-    /// - Parameter isAwaited: Gets each answer that worked in `base` and no longer does. It returns false if waiting for
-    ///   that answer is useless, for example because the user has allowed it to differ.
+    /// - Parameter isAwaited: Decides whether a missing or wrong answer is a reason to try again. For example, it
+    ///   returns false if the user has allowed that answer to differ.
     func answers(
         untilLike base: Specification, healthyFor seconds: Double? = nil,
         isAwaited: (AnswerDifference) -> Bool = { _ in true }

@@ -36,7 +36,7 @@ public struct Scenario: Sendable {
         ///
         /// For example, the case may assume that the backup was already broken and nobody had noticed.
         public var mayExceedBudget = false
-        /// Finds the time of the last surviving write in the outputs of the section's steps.
+        /// Reads from the output of the section's steps the time of the last write that was not lost.
         ///
         /// This property is nil if the section does not have to print that time.
         public var lastSurvivor: (@Sendable ([String]) -> Date?)?
@@ -57,9 +57,9 @@ public struct Scenario: Sendable {
     public var history = Duration.zero
     /// The backup to take before the fault.
     public var backup: Backup?
-    /// A second fault, after which the section starts over.
+    /// A second fault that strikes in the middle of the section; the section then starts over.
     ///
-    /// `after` has some words of a step, such as "Unseal each sealed node". The fault follows that step.
+    /// The fault strikes after the step whose text contains `after`, such as "Unseal each sealed node".
     public var relapse: (after: String, fault: any FaultInjector)?
     /// The message that the section must print about lost writes.
     public var lossNotice: LossNotice?

@@ -12,13 +12,14 @@ public struct Stores: Sendable {
     public var environment: [String: String] = [:]
     /// How long a store may take to acknowledge a write after it has recovered.
     public var timeout: Duration
-    /// The stores of the built-in profile `lab`, and the path of the one file that has all their secrets.
+    /// The stores of the built-in profile `lab`, which describes them here and not in ``clients``.
     ///
-    /// They use an older format than ``clients``.
+    /// `credentials` is the path of the file with the secrets of all these stores.
     package var builtIn: (stores: [StorePlan], credentials: String) = ([], "")
-    /// The stores whose writes may still be in progress when a case ends.
+    /// The stores whose clients write only rarely, such as a Git repository.
     ///
-    /// If such a store does not acknowledge its last writes, the case is unproven instead of failed.
+    /// A long time without a write does not prove that one of these stores is down. So it makes the case unproven, and
+    /// not failed.
     package var slow: Set<String> = []
 
     /// Describes the stores; see the properties.

@@ -7,7 +7,8 @@ extension SurveyedSystem {
     ///
     /// A survey is repeated if it fails or finds a starting service. These retries end after 15 s, or later on VMs.
     ///
-    /// - Parameter earlier: An earlier survey of the same lab. The places that it has found are read too.
+    /// - Parameter earlier: An earlier survey of the same lab. The new survey reads the same items again, in the same
+    ///   way.
     func settledSurvey(withData: Bool = true, after earlier: LabSurvey? = nil) async throws -> LabSurvey {
         let slowdown = sandbox.provider.slowdown
         let endOfRetries = ContinuousClock.now + .seconds(15) * slowdown
@@ -31,8 +32,8 @@ extension SurveyedSystem {
     /// It gives up at `timeout`, or earlier if waiting cannot remove the differences.
     ///
     /// - Parameters:
-    ///   - readsTwice: Whether a first survey with any difference is always repeated once. Data can differ for a moment,
-    ///     because a standby database may lag behind its primary.
+    ///   - readsTwice: Whether to survey a second time whenever the first try finds a difference. Data can differ for a
+    ///     moment, because a standby database may lag behind its primary.
     ///   - compare: Compares a new survey with `before`.
     func survey(
         untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,

@@ -8,11 +8,13 @@ package import Surveys
 package protocol SurveyedSystem: ProbedSystem {
     /// Reads the running services, and also the data if `withData` is true.
     ///
-    /// - Parameter earlier: An earlier survey of the same lab. The places that it has found are read too.
+    /// - Parameter earlier: An earlier survey of the same lab. The new survey reads the same items again, in the same
+    ///   way.
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey
     /// Takes a quick survey of the files only; comparing it with another survey shows which files have been touched.
     ///
-    /// - Parameter first: An earlier survey of the same lab. The places that it has found are read too.
+    /// - Parameter first: An earlier survey of the same lab. The new survey reads the same items again, in the same
+    ///   way.
     func traces(after first: LabSurvey) async -> LabSurvey
     /// Restarts the running machines, runs the steps that follow every boot, and waits until the lab is healthy.
     ///

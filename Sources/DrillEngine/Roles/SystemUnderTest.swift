@@ -50,7 +50,7 @@ extension SystemUnderTest {
     }
 }
 
-/// A record of the parts of a lab that a recovery must not change.
+/// A record of the state that a recovery must not change, such as the settings of a database.
 ///
 /// One record serves all cases of a run, because all their sandboxes come from the same checkpoint.
 public protocol Baseline: Sendable {

@@ -61,6 +61,8 @@ public enum CaseSelection {
 
     /// Returns the selected cases and fidelity gates; all of them if `names` and `texts` are both empty.
     ///
+    /// A fidelity gate is a check that the healthy lab is like production.
+    ///
     /// - Parameters:
     ///   - names: The names of drills and of fidelity gates, in any letter case.
     ///   - texts: The names of cases, or parts of such names.
@@ -78,6 +80,8 @@ public enum CaseSelection {
     }
 
     /// Returns the profile's fidelity gates that have one of these names, in any letter case.
+    ///
+    /// A fidelity gate is a check that the healthy lab is like production.
     private static func gates(of profile: any Profile, named names: [String]) -> [FidelityGate] {
         let wantedNames = names.map { $0.lowercased() }
         return profile.gates.filter { gate in wantedNames.contains(gate.name.lowercased()) }
@@ -85,7 +89,8 @@ public enum CaseSelection {
 
     /// Returns the names of the drills that have the cases in `text`.
     ///
-    /// `text` is a list such as `pod deleted; node lost`. An empty text means all drills and all fidelity gates.
+    /// `text` is a list such as `pod deleted; node lost`. An empty text selects all drills. It also selects all
+    /// fidelity gates, which check that the healthy lab is like production.
     ///
     /// - Throws: `DrillError` for a case that no drill has.
     public static func drills(of profile: any Profile, having text: String) throws -> [String] {

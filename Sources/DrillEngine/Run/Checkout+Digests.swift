@@ -11,7 +11,8 @@ extension Checkout {
         let git = Git(in: path)
         let materials = materials(of: profile)
         var digests = try digestsOfFiles(of: profile, materials: materials, git: git)
-        // `materials` groups the files into parts. Each part of the last commit gets its own digest.
+        // Each group of committed files, such as the machine image or the drills, also gets its own digest. The gate
+        // can then compare these groups without having the commit.
         if let committedFiles = try? git.files(at: "HEAD") {
             digests.parts = materials.digests(ofCommit: committedFiles)
         }
@@ -53,7 +54,8 @@ extension Checkout {
 
     /// Computes the digests of a profile that is in a user's repository.
     ///
-    /// The gate compares symbolic links and submodules by their git ids, so they are not read as files.
+    /// The contents of submodules and of linked files are not read. The gate detects changes to submodules and symbolic
+    /// links by their git ids.
     private func digestsOfWorkingTree(at folder: String, materials: ProfileMaterials, git: Git) throws
         -> Digests
     {
@@ -96,7 +98,8 @@ extension Checkout {
 extension Section.Context {
     /// Computes the digest of the files that the runbook's steps may use; nil if there are none.
     ///
-    /// The repository's digest may miss these files. Git may ignore them, or the runbook may be in another folder.
+    /// These files need their own digest, because the digest of the repository may not cover them. For example, they
+    /// may be listed in `.gitignore`, or be in another folder.
     fileprivate func digestOfFiles() throws -> String? {
         guard !files.isEmpty else { return nil }
         let paths = try files.flatMap { try SourceDigest.files(at: $0, in: folder) }

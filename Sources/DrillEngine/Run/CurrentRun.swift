@@ -94,7 +94,8 @@ public actor CurrentRun {
                 if !sandbox.machines.isEmpty { label.say("\(label.title): checking the restored lab") }
                 var draft = try await draft(of: fixture, proving: sandbox)
                 if let spare { draft.addDetails(of: spare, profile: fixture.environment.profile) }
-                // The run's record is now complete. So earlier cases whose lab did not start can get their verdicts.
+                // Earlier cases whose lab did not start are still waiting for their `unproven` verdicts. Write those
+                // now, because this lab has supplied the facts that the run's record needs.
                 try await missedCases.open(draft.run, blank: draft.verdict)
                 hasLab = true
                 return try await body(sandbox, draft)
@@ -124,14 +125,16 @@ public actor CurrentRun {
             return draft
         }
         draft.add(try await parity(of: fixture, with: inspection, in: run))
-        // The baseline is read from the machines, so a sandbox without machines has none.
+        // The baseline is the state of the machines that a recovery must not change. A sandbox that has only the
+        // operator's side has no machines, and so no baseline.
         if !sandbox.machines.isEmpty { try await addBaseline(of: system, to: &draft) }
         return draft
     }
 
-    /// Adds the run's ``Baseline`` to a draft; if it cannot be read, the case is unproven.
+    /// Adds to a draft the lab's ``Baseline``, which is the state that a recovery must not change.
     ///
-    /// An earlier refusal in the draft is kept.
+    /// If the baseline cannot be read, the case may not begin, and is unproven. If `draft.refusal` already has a reason
+    /// why the case may not begin, that reason is kept.
     private func addBaseline(of system: any SystemUnderTest, to draft: inout VerdictDraft) async throws {
         do {
             draft.baseline = try await sharedBaseline(readFrom: system)
@@ -143,9 +146,10 @@ public actor CurrentRun {
         }
     }
 
-    /// Checks that a sandbox is isolated from production, and returns the error if it is not.
+    /// Checks that a sandbox is isolated from production.
     ///
-    /// The error is thrown instead if it is too early to write a verdict.
+    /// - Returns: Nil if the sandbox is isolated. Otherwise the error, for the case's verdict.
+    /// - Throws: The same error, if no verdict may be written yet because the run's record is incomplete.
     private func checkIsolation(with inspection: Inspection, in run: EvidenceRun) async throws -> (any Error)?
     {
         do {
@@ -154,22 +158,26 @@ public actor CurrentRun {
             return nil
         } catch {
             try Task.checkCancellation()
-            // The first verdict makes `run.json` read-only. So write none while the software versions may still be added.
+            // Writing a verdict makes `run.json` read-only. If a later case may still add the software versions to that
+            // file, throw, so that this case writes no verdict now.
             if Self.stillExpectsVersions(run.record) { throw error }
             return error
         }
     }
 
-    /// Whether a later case may still add the missing software versions to the run's record.
+    /// Whether the run's record has no software versions yet, and a later case may still add them.
     ///
-    /// That is impossible if the run's first isolation check has failed.
+    /// A case reads the versions after its isolation check. If the run's first isolation check has failed, no case gets
+    /// that far.
     private static func stillExpectsVersions(_ record: RunRecord) -> Bool {
         guard record.observed.isEmpty else { return false }
-        let laterCaseCanPass = (try? mayGoOn(record)) != nil
-        return laterCaseCanPass
+        let laterCasesMayRun = (try? mayGoOn(record)) != nil
+        return laterCasesMayRun
     }
 
-    /// Compares the lab's software with `parity.yml`; only the first call does the work and records the result.
+    /// Compares the lab's software versions with the expected versions in `parity.yml`.
+    ///
+    /// Only the first call of a run compares them and records the result. Later calls return the same result.
     private func parity(of fixture: DrillFixture, with inspection: Inspection, in run: EvidenceRun)
         async throws -> Inspection.Parity
     {
@@ -186,9 +194,10 @@ public actor CurrentRun {
         }
     }
 
-    /// Returns the run's ``Baseline``; the first case to ask reads it from `system`.
+    /// Returns the ``Baseline`` that all cases share: the state of the lab that a recovery must not change.
     ///
-    /// If that read fails, each waiting case tries again with its own sandbox, for up to 4 minutes.
+    /// The first case that asks reads it from `system`. If that fails, each waiting case tries again with its own
+    /// sandbox, for up to 4 minutes.
     private func sharedBaseline(readFrom system: any SystemUnderTest) async throws -> any Baseline {
         try await eventually("the lab's state is recorded", within: .seconds(240), every: .seconds(1)) {
             [baseline] in
@@ -200,7 +209,7 @@ public actor CurrentRun {
 extension DrillFixture {
     /// Starts a new sandbox from the checkpoint for a case.
     fileprivate func restoreSandbox(for label: CaseLabel) async throws -> Sandbox {
-        // A sandbox without machines is nearly idle, and `.visit` reserves less CPU than `.drill`.
+        // A sandbox that has only the operator's side needs little CPU. `.visit` reserves less CPU than `.drill`.
         let use: SandboxUse = builder.plan.machines.isEmpty ? .visit : .drill
         return try await builder.restore(checkpoint, purpose: "\(label.drill): \(label.name)", use: use)
     }
@@ -211,7 +220,8 @@ extension VerdictDraft {
     fileprivate mutating func add(_ parity: Inspection.Parity) {
         verdict.sandbox.observed = parity.versions
         verdict.sandbox.substitutions = parity.substitutions
-        // `drift` describes the unexpected versions. With those, a pass would say nothing about production.
+        // `drift` describes the versions that differ from `parity.yml`. If there are any, the case may not begin,
+        // because its result would say nothing about production.
         refusal = parity.drift.map(DrillEnding.unproven)
         hasDrift = parity.drift != nil
     }

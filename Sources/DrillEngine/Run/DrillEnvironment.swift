@@ -21,7 +21,7 @@ public struct DrillEnvironment: Sendable {
     package var settings = Settings.current
     /// The values of the option `--may-differ`, which name what a change is allowed to alter.
     ///
-    /// The fidelity gate `Plan` uses them.
+    /// The check named `Plan` uses them.
     package var mayDiffer: [String] = []
     /// Whether a checkpoint is saved after the user's project has been deployed onto a built-in lab.
     ///
@@ -64,7 +64,8 @@ public struct DrillEnvironment: Sendable {
     /// Returns the builder of the profile's checkpoint, which reports its steps to `progress`.
     package func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
         var builder = try await profile.builder(on: provider, cache: cache, runs: runs, progress: progress)
-        // The list of running sandboxes shows this folder. `checkout.path` would be wrong, since it may be a temporary copy.
+        // The list of running sandboxes shows each sandbox's project folder. `checkout.path` is not used for that,
+        // because it may be a temporary copy of the project.
         builder.project = SandboxRoll.currentProject
         return builder
     }
