@@ -22,10 +22,10 @@ extension DrillFixture {
         }
     }
 
-    /// Makes attempts at a case until it has a verdict.
+    /// Runs a case, several times if necessary, until it has a verdict.
     ///
-    /// Only the bad-night variant "started over" can need more than one. Its first attempt starts over after every step.
-    /// If that fails, each further attempt starts over after one step, to find the step to blame.
+    /// Only the bad-night variant "started over" can need several attempts. In the first attempt, the operator restarts
+    /// the section after every step. If that fails, the next attempts search for the step that caused the failure.
     private func attemptUntilVerdict(
         _ plan: DrillPlan, in run: CurrentRun, _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws -> Ending {
@@ -38,7 +38,7 @@ extension DrillFixture {
                 plan.onlyBreak = search.step
             }
         } catch {
-            // If an error interrupts the search, the failed first attempt still gets its verdict.
+            // If the first attempt has failed and a later attempt throws, the first attempt's verdict is still saved.
             let failedFirstAttempt = try search.giveUp()
             _ = try await failedFirstAttempt?.finish()
             throw error
@@ -89,7 +89,7 @@ extension DrillFixture {
     /// Shows a case in the progress display while `work` runs.
     private func showing(_ label: CaseLabel, _ work: () async throws -> Ending) async throws -> Ending {
         try await Reporter.shared.showingCase(label.title) {
-            // A fallback: this report is ignored if `work` has already reported a result.
+            // If `work` throws, the case is shown as unproven. If `work` has reported a result, this call does nothing.
             defer { report(.unproven) }
             return try await work()
         }
@@ -107,7 +107,9 @@ extension DrillFixture {
         return ending
     }
 
-    /// Whether KEEP=1 is set and applies to this run; it does not apply to controls or to recoveries by hand.
+    /// Whether the lab of a case that did not pass keeps running, so that the user can look into it.
+    ///
+    /// `KEEP=1` asks for this. It applies only to normal drills, and not to other runs such as controls.
     func holdsFailedLabs(of run: CurrentRun) -> Bool {
         environment.settings.holdsFailedLabs && run.shelf == .verdicts
     }

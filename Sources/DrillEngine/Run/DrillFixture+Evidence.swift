@@ -8,8 +8,8 @@ extension DrillFixture {
     /// Creates the evidence folder of a run, and writes the host, provider, commit and digests into it.
     ///
     /// - Parameters:
-    ///   - shelf: The kind of evidence. Controls and recoveries by hand are stored apart from normal verdicts.
-    ///   - store: The store to use in place of the usual one for `shelf`.
+    ///   - shelf: The kind of run: normal drills, controls, or a person's manual recovery. Each has its own folder.
+    ///   - store: The evidence folder to write into; nil for the usual folder of that kind.
     func openRun(on shelf: EvidenceShelf, in store: EvidenceStore?, digests: Digests) async throws
         -> EvidenceRun
     {
@@ -45,7 +45,9 @@ extension DrillFixture {
         return record
     }
 
-    /// Returns the provider's limits and the skipped Ansible tasks, as sentences; nil if there are none.
+    /// Returns sentences that say what this lab cannot test; nil if there are none.
+    ///
+    /// They name the provider's limits, and the Ansible tasks that were skipped when the lab was built.
     private func limitsOfLab() throws -> [String]? {
         var limits = checkpoint.limits
         if let leftOut = try LeftOutTasks(of: checkpoint) { limits.append(leftOut.sentence) }

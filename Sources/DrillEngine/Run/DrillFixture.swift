@@ -27,11 +27,11 @@ public struct DrillFixture: Sendable {
     /// This is usually the same as `environment`. When a change is applied, `subject` is the project with the change,
     /// and `environment` is the project before the change.
     var subject: DrillEnvironment
-    /// Restores a sandbox in advance, so that the next case can start at once; nil if that is not wanted.
+    /// The object that prepares the next case's sandbox in advance, to save time; nil if none is prepared.
     package var spare: SpareLab?
     /// Whether the software versions are read from the machines even if the cache has them.
     ///
-    /// The fidelity gate `Parity` sets this, because its purpose is to compare the machines with `parity.yml`.
+    /// The check `Parity` sets this. It must compare the real machines with the versions that `parity.yml` lists.
     package var observesAgain = false
     /// The results of the short runs without a fault (quiet runs), which all cases of this fixture share.
     let plainQuietRuns = QuietRuns.Shared()

@@ -33,7 +33,7 @@ enum Hold {
 
     /// Tells the user why a sandbox is kept, and the commands to enter and to release it.
     private static func printInstructions(forSandbox id: String, reason: String) {
-        // Print the path of `drillctl`, and not `swift run`. That command would block while `swift test` holds this sandbox.
+        // The user must call `drillctl` by its path. `swift run drillctl` would wait for `swift test` to end.
         let drillctl = HostFiles.built("drillctl")
         let lines = [
             "held: \(reason)",

@@ -107,7 +107,7 @@ struct Inspection: Sendable {
 
     /// Reads the version of each component from the machines, and returns the results in the order of `components`.
     private func observeAll(_ components: [ParityManifest.Component]) async throws -> [ParityObservation] {
-        // Many commands at once can overload emulated machines, so that the nodes of a cluster seem dead to each other.
+        // Emulated machines are slow. Under many commands at once, a cluster's nodes may mistake each other for dead.
         let mayBeEmulated = sandbox.provider.slowdown > 1
         if mayBeEmulated { return try await observeOneByOne(components) }
         return try await observeConcurrentlyAndRecheck(components)

@@ -9,16 +9,15 @@ import Evidence
 struct IsolationPolicy: Sendable {
     /// The environment variable with which the user allows some isolation checks to fail.
     static let variable = "DRILL_WALL"
-    /// The checks that may fail with `DRILL_WALL=lowered`; all other checks must always succeed.
+    /// The names of the isolation checks that become optional if the user sets `DRILL_WALL=lowered`.
     static let lowerable = ["environment", "mounts", "files of the host", "descriptors", "abstract sockets"]
 
     /// Whether the user has set `DRILL_WALL=lowered`, so that the checks in ``lowerable`` may fail.
     let isLowered: Bool
 
-    /// Reads `DRILL_WALL` from the environment variables, by default from those of this process.
+    /// Reads `DRILL_WALL`, the environment variable that makes some isolation checks optional.
     ///
-    /// - Throws: ``DrillError`` if the variable is neither empty nor `lowered`, so that a typo cannot leave the
-    ///   user unsure whether the isolation is lowered.
+    /// - Throws: ``DrillError`` if the value is neither empty nor `lowered`, so that the user notices a typo.
     init(environment: [String: String] = Settings.current.variables) throws {
         let value = environment[Self.variable] ?? ""
         guard value.isEmpty || value == "lowered" else {
@@ -48,7 +47,9 @@ struct IsolationPolicy: Sendable {
         throw DrillError(refusal, lastSeen: details.joined(separator: "\n"), next: Self.advice(for: failed))
     }
 
-    /// Says what the user can do about failed checks; it offers `DRILL_WALL=lowered` only if that allows all of them.
+    /// Returns advice for the user about failed isolation checks.
+    ///
+    /// It suggests `DRILL_WALL=lowered` only if the drill would then run, because all these checks would be optional.
     private static func advice(for failedChecks: [BoundaryCheck]) -> String {
         let advice = "run `drillctl doctor`"
         guard failedChecks.allSatisfy(isLowerable) else { return advice }

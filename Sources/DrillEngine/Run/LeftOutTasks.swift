@@ -27,16 +27,16 @@ package struct LeftOutTasks: Codable, Sendable {
         self = try JSONDecoder().decode(Self.self, from: saved.data())
     }
 
-    /// Saves the record in the sandbox's secret store.
+    /// Saves the list of skipped tasks in `safe`, the folder of the sandbox's secrets.
     ///
-    /// That is the only folder whose files can be read from any checkpoint without starting a machine.
+    /// The list is not secret. But `safe` is a checkpoint's only folder that is readable without starting a machine.
     package func save(in sandbox: Sandbox) throws {
         try SharedPath("\(sandbox.safe)/\(Self.fileName)").replace(with: JSONEncoder().encode(self))
     }
 
-    /// The sentence that lists the skipped tasks in a verdict.
+    /// The sentence for a verdict that lists the skipped Ansible tasks, and the entries of `ansible.leaveOut`.
     ///
-    /// It also names the entries of `ansible.leaveOut`. A playbook in the runbook may skip further tasks because of them.
+    /// `tasks` covers only the lab's build. The entries also apply later, if a step of the runbook runs a playbook.
     package var sentence: String {
         let quotedTasks = tasks.map { "\"\($0)\"" }.joined(separator: ", ")
         let named = tasks.isEmpty ? "none while the lab was built" : quotedTasks

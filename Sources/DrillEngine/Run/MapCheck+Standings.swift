@@ -5,8 +5,8 @@ extension MapCheck {
     /// Returns for each drill whether its last verdict is still valid for the current text of its section.
     ///
     /// - Parameter profile: The profile whose drills are wanted; nil means all profiles.
-    /// - Throws: `DrillError` if a row of the map does not name exactly one section. Otherwise that row's drill
-    ///   would be missing from the result, and would seem to be up to date.
+    /// - Throws: `DrillError` if a row of the map matches no section of the runbook, or several. Without this error,
+    ///   the row's drill would silently be missing from the result.
     package func standings(ofProfile profile: String?) throws -> [DrillStanding] {
         let rows = map.rows.filter { profile == nil || $0.profile == profile }
         if let row = rows.first(where: { !sectionProblems(of: $0).isEmpty }) {

@@ -14,12 +14,12 @@ actor MissedCases {
     }
 
     private var waiting: [Missed] = []
-    /// The run's evidence and the verdict fields that all cases share; nil until some case has got a lab.
+    /// The run's evidence folder, and a template for new verdicts; nil until the first lab of the run has started.
     private var ready: (run: EvidenceRun, blank: Verdict)?
 
-    /// Remembers a case whose lab could not be started.
+    /// Records the verdict `unproven` for a case whose lab could not be started.
     ///
-    /// Its verdict waits until the lab of another case has started.
+    /// If no lab of this run has started yet, the verdict is only queued. ``open(_:blank:)`` writes it later.
     ///
     /// - Throws: `EvidenceError` if the verdict cannot be written.
     func add(_ label: CaseLabel, because error: any Error, redactor: Redactor) throws {
@@ -29,12 +29,12 @@ actor MissedCases {
         try writeWaitingVerdicts()
     }
 
-    /// Writes the waiting verdicts; from now on, verdicts are written at once.
+    /// Writes the queued verdicts into the run's evidence, and lets later verdicts be written at once.
     ///
-    /// Call this only after some lab has started. `run.json` needs facts from a running lab, and it cannot be changed after
-    /// the first verdict.
+    /// Call this only after a lab has started. The first verdict makes the file `run.json` final, and that file must
+    /// contain facts from a running lab.
     ///
-    /// - Parameter blank: A verdict with the fields that all verdicts of the run share.
+    /// - Parameter blank: A template with the fields that all verdicts of the run share.
     /// - Throws: `EvidenceError` if a verdict cannot be written.
     func open(_ run: EvidenceRun, blank: Verdict) throws {
         ready = (run, blank)

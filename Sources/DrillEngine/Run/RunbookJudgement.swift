@@ -35,7 +35,7 @@ extension CheckedProfile {
     /// Returns the message for a line of a runbook that names an address of production; nil if the line names none.
     private static func complaint(about line: String, ifItNames production: ProdAddresses) -> String? {
         guard let found = production.finding(in: line) else { return nil }
-        // `token` is the text in the line. If `address` is spelled differently, the message shows both.
+        // `token` is the address as the line spells it. If its usual form differs, the message shows both.
         let resolved = found.token == found.address ? "" : " (\(found.address))"
         return
             "\(found.token) is an address of prod\(resolved); use the machine's name instead, or map the address under `hosts`"
@@ -69,8 +69,9 @@ package struct RunbookJudgement: Sendable {
         stoppingWeight = profile.stoppingWeight
     }
 
+    /// Groups the names of the cases by drill; a bad-night variant gets the name of its original case.
     private static func caseNamesByDrill(_ cases: [DrillCase]) -> [String: [String]] {
-        Dictionary(grouping: cases, by: \.drill).mapValues { ofDrill in ofDrill.map(\.plain.name) }
+        Dictionary(grouping: cases, by: \.drill).mapValues { drillCases in drillCases.map(\.plain.name) }
     }
 
     /// The problems that prevent a drill of this section from starting.
@@ -90,7 +91,9 @@ package struct RunbookJudgement: Sendable {
         }
     }
 
-    /// A message for each ``tolerated`` problem; it names the first `schema` version that would refuse the drill.
+    /// A message for each runbook problem that only a newer version of the manifest's format (`schema`) refuses.
+    ///
+    /// Each message names the first version in which that problem would stop the drill.
     fileprivate var toleratedWithSchemas: [String] {
         let findings = sections.flatMap(\.findings)
         return tolerated.map { problem in
@@ -102,10 +105,14 @@ package struct RunbookJudgement: Sendable {
         }
     }
 
-    /// The parts of the runbook that a person might carry out but that a drill skips, without duplicates.
+    /// The lines of the runbook that a person might follow but that a drill skips, without duplicates.
+    ///
+    /// An example is a sentence that gives an instruction without a command.
     package var notPlayed: [RunbookProblem] { ofDrilledSections { $0.problems(where: \.isLeftOut) } }
 
-    /// Throws a `RunbookError` if there are ``obstacles``; the error also lists the skipped lines.
+    /// Throws a `RunbookError` if a problem in the runbook prevents a drill from starting.
+    ///
+    /// The error lists these problems, and also the lines of the runbook that the drill would skip.
     fileprivate func throwIfAnyObstacle(in runbook: Runbook) throws {
         let obstacles = obstacles
         guard !obstacles.isEmpty else { return }
@@ -155,7 +162,9 @@ extension DrillEnvironment {
         return notes
     }
 
-    /// Whether the runbook has `mustReport: false` although one of the cases expects a report of lost writes.
+    /// Whether a case expects the runbook to report lost data, but the runbook's settings turn that check off.
+    ///
+    /// A case's `mustReport` gives the words that a step must print. The runbook can set `mustReport: false`.
     private static func ignoresLossReport(
         _ runbook: Runbook, for cases: [DrillCase], of profile: CheckedProfile
     )
@@ -168,7 +177,9 @@ extension DrillEnvironment {
         return expectsLossReport && !runbook.mustReport
     }
 
-    /// Checks the runbook section of a case, and returns the case's plan with the notes of that check.
+    /// Returns the plan for running a case, after checking the text of the case's runbook section.
+    ///
+    /// The check's remarks, such as a list of skipped lines, are stored in the plan's `notes`.
     package func judgedPlan(drill: String, case name: String) async throws -> DrillPlan {
         var plan = try plan(drill: drill, case: name)
         plan.notes = try await judge([DrillCase(drill: plan.drill, name: name)])

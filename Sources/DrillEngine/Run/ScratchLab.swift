@@ -40,6 +40,7 @@ package struct ScratchLab: Sendable {
         }
     }
 
+    /// Surveys the lab; if a service is still starting, it tries again for a short time.
     package func survey(after earlier: LabSurvey? = nil) async throws -> LabSurvey {
         try await system.settledSurvey(after: earlier)
     }
@@ -65,9 +66,9 @@ package struct ScratchLab: Sendable {
         -> String
     {
         // The last step may have failed only because the sandbox lacks something that production has.
-        if let lastStep, let lack = await system.lack(shownBy: lastStep) {
-            let whatIsMissing = lack.facts[0]
-            let advice = lack.next ?? ""
+        if let lastStep, let explanation = await system.lack(shownBy: lastStep) {
+            let whatIsMissing = explanation.facts[0]
+            let advice = explanation.next ?? ""
             return "\(failure) (\(whatIsMissing). \(advice))"
         }
         let causes = await system.likelyCauses(of: failure, since: (journal.elapsed - sectionStart).seconds)

@@ -10,7 +10,7 @@ extension Selection {
         self.init(cases: CaseSelection.names(in: settings.cases ?? ""), isStale: settings.stale == "1")
         isBadNight = settings.isBadNight
         guard let filter = settings.filter else { return }
-        // A fidelity gate has no cases. So if CASES names any case, no gate is selected.
+        // `gates` are checks that the lab is like production. They have no cases, so setting CASES excludes them.
         let gateNames = cases.isEmpty ? profile.gates.map(\.name) : []
         drills = try Self.suites(
             among: profile.drills.map(\.name) + gateNames, matching: filter, tests: tests)
@@ -52,7 +52,7 @@ extension Selection {
     /// Throws if `swift test --filter` would run no case, and so succeed without drilling anything.
     ///
     /// - Parameters:
-    ///   - suite: The empty drill or fidelity gate to name in the error.
+    ///   - suite: The name of a test suite that has no case to run, such as `VaultSeal`. The error mentions it.
     ///   - profiles: Returns all profiles of the project, so that the error can suggest another one.
     package func refuseEmpty(
         _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
@@ -60,7 +60,7 @@ extension Selection {
         let suitesWithCases = try choose(from: profile).names + profile.gates.map(\.name)
         guard Self.filters(filters, missAllOf: suitesWithCases) else { return }
         if profile.hasSuite(named: suite) {
-            // The profile has the suite, so it can only be empty because CASES excludes all its cases.
+            // The drill exists in this profile. So it is empty because the variable CASES matches none of its cases.
             let caseNames = try profile.drill(named: suite).cases.map(\.name).joined(separator: "; ")
             throw DrillError("CASES names no case of \(suite)", next: "choose one of these: \(caseNames)")
         }
@@ -72,9 +72,9 @@ extension Selection {
             })
     }
 
-    /// Whether the filters of `swift test` select none of these suites.
+    /// Whether the filters of `swift test` exclude all of these suites.
     ///
-    /// A filter that is not a valid regular expression is ignored. Without any valid filter, all suites count as selected.
+    /// Invalid regular expressions are ignored. If no filter remains, nothing is excluded.
     private static func filters(_ filters: [String], missAllOf suites: [String]) -> Bool {
         let patterns = filters.compactMap { try? Regex($0) }
         guard !patterns.isEmpty else { return false }
@@ -86,7 +86,9 @@ extension Selection {
 }
 
 extension Profile {
-    /// Whether this profile has a drill or a fidelity gate of this name; each of them is one test suite.
+    /// Whether this profile has a test suite of this name.
+    ///
+    /// Each drill is one suite. So is each of the `gates`, which check that the lab is like production.
     fileprivate func hasSuite(named suite: String) -> Bool {
         drills.contains { $0.name == suite } || gates.contains { $0.name == suite }
     }

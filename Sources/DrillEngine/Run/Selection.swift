@@ -4,7 +4,7 @@ import Runbooks
 
 /// A request for some drills and cases; ``choose(from:in:)`` finds them in a profile.
 package struct Selection: Sendable {
-    /// The cases and fidelity gates that were selected, in the profile's order.
+    /// The selected cases and fidelity gates (checks that the lab is like production), in the profile's order.
     package struct Chosen: Sendable {
         package let cases: [DrillCase]
         package let gates: [FidelityGate]
@@ -14,7 +14,7 @@ package struct Selection: Sendable {
             self.gates = gates
         }
 
-        /// The names of the selected drills and gates, without duplicates.
+        /// The names of the selected test suites, such as `VaultSeal`, without duplicates.
         package var names: [String] {
             var listedNames: Set<String> = []
             let drillNames = cases.map(\.drill).filter { listedNames.insert($0).inserted }
@@ -22,7 +22,9 @@ package struct Selection: Sendable {
         }
     }
 
-    /// The names of the wanted drills and fidelity gates; an empty list selects all.
+    /// The names of the wanted drills; an empty list selects all.
+    ///
+    /// A name may also be that of a fidelity gate, which is a check that the lab is like production.
     package var drills: [String]
     /// The names of the wanted cases; an empty list selects all.
     ///
@@ -45,7 +47,7 @@ package struct Selection: Sendable {
         self.isOneEach = isOneEach
     }
 
-    /// Returns the selected cases and fidelity gates.
+    /// Returns the selected cases and fidelity gates (checks that the lab is like production).
     ///
     /// The result is empty only if `isStale` is set and every drill has passed with the current text of its section.
     ///
@@ -65,9 +67,11 @@ package struct Selection: Sendable {
         return Chosen(cases: chosenCases, gates: chosen.gates)
     }
 
-    /// Returns the selected cases, including their bad-night variants, and the selected fidelity gates.
+    /// Returns the selected cases, including their bad-night variants.
     ///
-    /// - Parameter names: The names of the wanted drills and fidelity gates; an empty list means all drills.
+    /// It also returns the selected fidelity gates, which are checks that the lab is like production.
+    ///
+    /// - Parameter names: The names of the wanted drills and gates; an empty list means all drills.
     private func chooseWithVariants(named names: [String], from profile: any Profile, in checkout: Checkout?)
         throws -> (cases: [DrillCase], gates: [FidelityGate])
     {
@@ -117,7 +121,7 @@ package struct Selection: Sendable {
     private static func firstOfEachDrill(in cases: [DrillCase]) -> [DrillCase] {
         cases.filter { drillCase in
             let firstOfDrill = cases.first { other in other.drill == drillCase.drill }
-            // `plain` is the same for a case and for all its variants.
+            // `plain` is the case without its bad-night variant, so the variants of the first case match too.
             return firstOfDrill?.plain == drillCase.plain
         }
     }

@@ -9,22 +9,22 @@ public struct VerdictDraft: Sendable {
     ///
     /// These are the possible reasons:
     /// - The isolation check failed, now or when the run began, or it could not be made.
-    /// - The lab differs from `parity.yml`.
-    /// - The baseline could not be read.
+    /// - The lab's software versions differ from those that `parity.yml` lists.
+    /// - The lab's initial state (``baseline``) could not be read.
     var refusal: (any Error)?
-    /// Whether the case is refused because the lab differs from `parity.yml`.
+    /// Whether the case may not run because the lab's software versions differ from those that `parity.yml` lists.
     var hasDrift = false
-    /// The initial state of the parts of the lab that must not change; nil if it could not be read.
+    /// A record of what a recovery must not change in the lab, taken before any fault; nil if it could not be read.
     var baseline: (any Baseline)?
-    /// Returns the object that provides a case's quiet runs; nil if the case has none.
+    /// Returns the object that makes the quiet runs for a case; nil if the case has none.
     ///
-    /// A quiet run has no fault, and so shows which parts of the lab change by themselves.
+    /// A quiet run has no fault, and so shows which data of the lab changes by itself.
     var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
     /// Whether the case's sandbox is still needed after the verdict, as with `KEEP=1`.
     ///
     /// If false, the sandbox may be closed early, to make room on the host for a quiet run.
     package var keepsLab = true
-    /// A survey that was taken before the case began; only a sandbox that was restored in advance can have one.
+    /// The survey that was taken while a sandbox, prepared in advance, waited for this case; nil if there is none.
     var earlyReading: EarlyReading?
     /// The values of the option `--may-differ`, which name what a change is allowed to alter.
     var mayDiffer: [String] = []
@@ -33,7 +33,7 @@ public struct VerdictDraft: Sendable {
     let run: EvidenceRun
     /// The checkout that the drills run from; the user may edit it while they run.
     let checkout: Checkout
-    /// Reads the secrets in a sandbox's secret store, by name.
+    /// Reads the folder of a sandbox's secrets, and returns each secret under its name.
     let secrets: @Sendable (_ folder: String) throws -> [String: String]
 
     /// Creates a draft, and copies the commit and the sandbox's description from `run`.
@@ -52,6 +52,6 @@ public struct VerdictDraft: Sendable {
         verdict.sandbox = Verdict.Sandbox(of: record)
     }
 
-    /// The age of ``earlyReading`` in seconds; if that is nil, the age of this draft.
+    /// The seconds since this draft was created, or since the sandbox was surveyed in advance if it was.
     var age: Double { (earlyReading?.taken ?? began).duration(to: .now).seconds }
 }

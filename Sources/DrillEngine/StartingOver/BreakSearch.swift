@@ -12,7 +12,7 @@ struct BreakSearch {
     /// The breaks that are still to be tried, one in each attempt; 3 means starting over after step 3.
     private var untried: ArraySlice<Int> = []
 
-    /// The only step after which the operator starts over in the next attempt; nil for the first attempt.
+    /// The number of the step after which the next attempt restarts the section; nil before the search begins.
     var step: Int? { untried.first }
 
     /// Returns the attempt that gives the case its verdict; nil if the search needs another attempt.
@@ -31,26 +31,32 @@ struct BreakSearch {
         return try decidingAttempt(first: first, last: attempt)
     }
 
-    /// Chooses whether the first or the last attempt of a finished search gives the case its verdict.
+    /// Chooses whether the first or the last attempt gives the case its verdict.
+    ///
+    /// The first attempt restarted the section after every step, and failed. The last attempt restarted it only once.
     private func decidingAttempt(first: Attempt, last: Attempt) throws -> Attempt? {
-        let hasFoundFailingBreak = last.verdict.result == .failed
-        // A loss can depend on timing, so later attempts may not repeat it. It still fails the case.
-        if !hasFoundFailingBreak, first.hasLostSomething {
+        let hasLastFailed = last.verdict.result == .failed
+        // Data loss can depend on timing. So a loss in the first attempt fails the case, even if it did not recur.
+        if !hasLastFailed, first.hasLostSomething {
             var failure = try giveUp()
             failure?.verdict.note("No single break was seen to repeat this loss.")
             return failure
         }
         try first.evidence.discardSetAside()
-        return hasFoundFailingBreak ? last : Self.addingWarning(about: first, to: last)
+        return hasLastFailed ? last : Self.addingWarning(about: first, to: last)
     }
 
-    /// Ends the search early: restores the evidence of the first attempt, and returns that attempt if there is one.
+    /// Ends the search, and returns the failed first attempt; nil if no search has begun.
+    ///
+    /// The evidence of that attempt was moved away during the search, and is now moved back.
     func giveUp() throws -> Attempt? {
         try first?.evidence.putBack()
         return first
     }
 
-    /// Begins the search if the attempt has failed after starting over more than once; returns whether it has begun.
+    /// Begins to search for the step after which starting over fails; returns false if no search is needed.
+    ///
+    /// A search is needed if the attempt has failed, and its operator has started the section over more than once.
     private mutating func beginIfNeeded(with attempt: Attempt) throws -> Bool {
         let section = attempt.record.section
         guard attempt.verdict.result == .failed, section.breaks.count > 1, let lastBreak = section.breaks.last
@@ -61,7 +67,8 @@ struct BreakSearch {
         attempt.say("looking for the step after which starting over fails, in a fresh sandbox")
         try attempt.evidence.setAside()
         first = attempt
-        // The last break is the likeliest cause. If it came after step 3 of 5, the order is 3, 2, 1, 4, 5.
+        // The last restart before the failure is the likeliest cause, so it is tried first. If it came after step 3 of
+        // 5, the steps are tried in the order 3, 2, 1, 4, 5.
         let earlierSteps = (1...lastBreak).reversed()
         let laterSteps = (1...section.lines.count).dropFirst(lastBreak)
         untried = ArraySlice(earlierSteps) + laterSteps

@@ -15,21 +15,25 @@ struct StartingOver {
     /// The only step after which the operator starts over, counted from 1; nil if that happens after every step.
     private var onlyBreak: Int? { plan.onlyBreak ?? plan.variant?.afterStep }
 
-    /// Runs the section with all its breaks, and then once to its end; returns the output of each step that ran.
+    /// Runs the section like an operator who is interrupted and starts over, and then runs it once to its end.
+    ///
+    /// - Returns: The output of each step that ran.
     func follow(in lab: CaseLab, _ record: inout CaseRecord) async throws -> [String] {
         let began = lab.now
         let interrupted = try await followWithBreaks(in: lab, &record)
-        let breaksAfterEveryStep = onlyBreak == nil
-        if breaksAfterEveryStep { noteStepsWithoutBreak(in: &record) }
-        // The time so far is recorded as a wait, so that only the last run of the section counts as recovery time.
+        let restartsAfterEveryStep = onlyBreak == nil
+        if restartsAfterEveryStep { noteStepsWithoutBreak(in: &record) }
+        // Only the last run of the section counts as recovery time. So the interrupted runs are recorded as waiting
+        // time, and the time of their manual steps is dropped.
         record.draft.addWait(lab.now - began)
         record.section.humanSeconds = 0
         return try await interrupted.outputs + player.follow(interrupted.sectionToRepeat, filling: &record)
     }
 
-    /// Runs step 1, then steps 1 and 2, and so on, up to the last break.
+    /// Runs the section again and again, a little further each time: step 1, then steps 1 and 2, and so on.
     ///
-    /// At a break, the operator starts the section over.
+    /// A "break" is the end of such a run, where the operator starts over. If `onlyBreak` is set, there is just one
+    /// run.
     ///
     /// - Returns: The output of each step that ran, and the section to run after the last break.
     private func followWithBreaks(in lab: CaseLab, _ record: inout CaseRecord) async throws -> (
@@ -41,7 +45,7 @@ struct StartingOver {
         var finishedSteps = 0
         var section = plan.section
         while finishedSteps < lastBreak {
-            // A finished step that is marked `once` may have been removed from `section`. It is then not repeated.
+            // `section` lacks the finished steps that must not be repeated, such as restoring a snapshot.
             let skippedSteps = stepCount - section.steps.count
             let repeatedSteps = finishedSteps - skippedSteps
             let passPlayer = playerForPass(repeating: repeatedSteps, in: lab)
@@ -58,9 +62,9 @@ struct StartingOver {
         return (outputs, section)
     }
 
-    /// Returns a player that repeats the finished steps, and then runs one new step.
+    /// Returns a player that repeats the steps that have already run, runs one new step, and then stops.
     ///
-    /// If repeating was slow, the player goes on until a new step changes the lab.
+    /// If the repeated steps were slow, the player saves time: it stops only after a new step that changes the lab.
     private func playerForPass(repeating repeatedSteps: Int, in lab: CaseLab) -> SectionPlayer {
         let passBegan = lab.now
         var passPlayer = player
@@ -74,17 +78,17 @@ struct StartingOver {
                 await lab.stepWatch.surveyIfSlow(secondsOfRepeating: secondsOfRepeating)
                 return true
             }
-            // Without a survey from `surveyIfSlow`, this returns false, so the operator starts over.
+            // Go on only if surveys show that the new step changed nothing. Without surveys, the player stops here.
             return await lab.stepWatch.seesNoChange()
         }
         return passPlayer
     }
 
-    /// Waits until the lab is healthy and accepts writes, before the whole section is run for the last time.
+    /// Waits until the lab is healthy and accepts writes, before the section runs for the last time.
     ///
-    /// The wait has two purposes. First, a step may undo its own work each time that it is repeated, like a toggle. The
-    /// last run could then repair the lab again, and hide that mistake. Second, the wait makes sure that there are new
-    /// writes. If the last run restores a backup again and loses them, the drill then always notices it.
+    /// Without this wait, the drill could miss two mistakes:
+    /// - A step works like a toggle: its second run breaks the lab, and its third run repairs the lab again.
+    /// - The last run restores a backup again. That loses data only if clients have written since the previous restore.
     private func waitUntilRecovered(_ lab: CaseLab) async throws {
         try await Settle(fault: nil, expectation: scenario.expect, plan: plan).awaitService(in: lab)
     }
@@ -98,7 +102,9 @@ struct StartingOver {
         return section
     }
 
-    /// Notes in the verdict after which steps the operator did not start over.
+    /// Adds a note to the verdict that lists each step after which the operator went on, and did not start over.
+    ///
+    /// To save time in a slow section, the operator does not start over after a step that changes nothing.
     private func noteStepsWithoutBreak(in record: inout CaseRecord) {
         var lines: [String] = []
         for (index, step) in plan.section.steps.enumerated() where !record.section.breaks.contains(index + 1)
@@ -113,8 +119,8 @@ struct StartingOver {
 
     /// Decides whether the operator skips a finished step when starting over, and explains that in the verdict.
     ///
-    /// A step is skipped if it is marked `once` and its text warns the reader not to repeat it. If the manifest's
-    /// `schema` is below 4, the mark alone is enough.
+    /// The manifest can mark a step as `once`, which means that it must not be repeated. Since version 4 of the
+    /// manifest's format (`schema: 4`), the mark counts only if the runbook's text also warns the reader.
     private func isSkipped(_ step: Step, notingIn verdict: inout Verdict) -> Bool {
         guard let once = step.once else { return false }
         let place = "\(plan.section.file):\(step.line)"
@@ -139,7 +145,9 @@ struct LearnUsualChanges: Phase {
     let cause = Verdict.Cause.start
     let plan: DrillPlan
 
-    /// Surveys the healthy lab again while the clients write, so that the step watch learns which changes they cause.
+    /// Surveys the healthy lab a second time, to learn which data the ledger's clients change.
+    ///
+    /// Later, these changes are ignored when the drill asks whether a step of the runbook has changed the lab.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async {
         guard mayLeaveOutBreaks, record.surveysData,
             let system = lab.system as? any SurveyedSystem, let first = record.survey?.before
@@ -147,9 +155,9 @@ struct LearnUsualChanges: Phase {
         await lab.stepWatch.learn(since: first) { try? await system.survey(withData: true, after: first) }
     }
 
-    /// Whether the drill may leave out the break after a step that changes nothing.
+    /// Whether the operator may save time by starting over only after the steps that change the lab.
     ///
-    /// At a break, the operator starts the section over.
+    /// This applies to a long section, in the variant that would otherwise start over after every step.
     private var mayLeaveOutBreaks: Bool {
         guard let variant = plan.variant, variant.kind == .startedOver else { return false }
         let hasSingleBreak = plan.onlyBreak != nil || variant.afterStep != nil

@@ -5,7 +5,7 @@ import Surveys
 /// In the variant "started over", the operator begins the section again after each step, which can be slow. If step 3
 /// changes nothing, starting over after step 3 tests the same as starting over after step 2. So it can be left out.
 actor StepWatch {
-    /// In a section with fewer steps than this, the operator starts over after every step, even if that is slow.
+    /// The number of steps that a section needs before the drill may skip some of the operator's restarts to save time.
     static let fewestSteps = 5
     /// Repeating the finished steps counts as slow if it takes more than this many seconds.
     private static let slowPass = 20.0
@@ -17,7 +17,7 @@ actor StepWatch {
     private var read: @Sendable () async -> LabSurvey? = { nil }
     /// The changes that the ledger's clients cause, such as a new file in a store's folder.
     private var changesByClients: Set<String> = []
-    /// The parts of the lab that even the first survey could not read.
+    /// What the case's first survey could not read, such as a volume.
     private var unread: [LabSurvey.Unread] = []
     /// The survey from before the current step; nil if none was taken.
     private var previousSurvey: LabSurvey?
@@ -29,7 +29,7 @@ actor StepWatch {
     ///   - read: Takes a new survey, or returns nil if that fails. It is kept for the surveys between the steps.
     func learn(since first: LabSurvey, read: @escaping @Sendable () async -> LabSurvey?) async {
         let second = await read() ?? first
-        // The clients may later change an item that they have just added, so such a change is expected too.
+        // If a client has added a file, it may write to that file again later. So those files count as changed too.
         let added = Set(Self.byName(second).keys).subtracting(Self.byName(first).keys)
         changesByClients = Self.changes(from: first, to: second).union(added)
         self.read = read
@@ -38,7 +38,10 @@ actor StepWatch {
 
     /// Surveys the lab before a step, so that ``seesNoChange()`` can tell afterwards whether the step changed it.
     ///
-    /// If repeating the finished steps is fast, no survey is taken, because it would not save time.
+    /// If the step changes nothing, the operator need not start the section over after it. A survey takes time too, so
+    /// it is taken only if starting over is slow.
+    ///
+    /// - Parameter secondsOfRepeating: How long it has just taken to repeat the earlier steps.
     func surveyIfSlow(secondsOfRepeating: Double) async {
         previousSurvey = secondsOfRepeating > Self.slowPass ? await read() : nil
     }
@@ -47,7 +50,8 @@ actor StepWatch {
     ///
     /// Changes by the ledger's clients are ignored. If either survey is missing, the answer is false.
     func seesNoChange() async -> Bool {
-        // Both surveys must have the same unread parts as the first survey of the case.
+        // A change could hide in data that a survey failed to read. So each survey must have the same gaps (`unread`)
+        // as the first survey of the case.
         guard let before = previousSurvey.take(), before.unread == unread, let after = await read() else {
             return false
         }
@@ -55,6 +59,7 @@ actor StepWatch {
         return after.unread == unread && Self.changes(from: before, to: after).isSubset(of: changesByClients)
     }
 
+    /// Groups the items of a survey by a name that includes their machine and their parent, such as a database.
     private static func byName(_ survey: LabSurvey) -> [String: [LabSurvey.Item]] {
         Dictionary(grouping: survey.items) { "\($0.label) in \($0.within)" }
     }
@@ -65,7 +70,7 @@ actor StepWatch {
         let new = byName(after)
         var changes: Set<String> = []
         for (name, items) in new where old[name] == nil {
-            // The name is left out, so that all new files in one folder count as the same change.
+            // The text omits the item's own name, so that all new files in one folder count as the same change.
             for item in items { changes.insert("new \(item.kind) in \(item.place): \(item.within)") }
         }
         for (name, items) in old where new[name] != items {
