@@ -3,21 +3,21 @@ import Foundation
 
 /// A request that a person approve some changed files, or the results of applying those files.
 struct Approval {
-    /// The paths of the files as the rules see them; a file of another repository begins with `clones/NAME/`.
+    /// The paths of the files; for a repository other than the project, they begin with `clones/NAME/`.
     let files: [String]
-    /// The digest of the files' contents, which the person passes to `--approve` or `--decided`.
+    /// The digest of the files' contents; a person approves them by passing it to `--approve` or `--decided`.
     let digest: String
     /// The digest that a key signs to approve the files.
     ///
-    /// It covers the files' contents, their modes, and their history in the base. Merging the change extends that history,
-    /// so an approval works only once.
+    /// It covers the files' contents and modes, and the commits of the base that have edited them. Merging the change
+    /// adds such a commit. So the approval cannot be used again for a later change.
     let subject: String
 
-    /// Computes the approval for some changed files; nil if `files` is empty.
+    /// Computes the digests with which a person can approve some changed files; nil if `files` is empty.
     ///
     /// - Parameters:
-    ///   - outcome: The results of `Apply` that are approved with the files, such as "`X` may be lost or changed".
-    ///   - clone: Nil if the change is in the project itself. Otherwise each path begins with this clone's folder.
+    ///   - outcome: The effects that `drillctl apply` found and that need approval too, such as lost data.
+    ///   - clone: The changed repository, such as an app's; nil if the change is in the project itself.
     static func describing(
         _ files: [String], with outcome: [String], in changed: LabRepositories.Member, clone: ChangedClone?
     ) throws -> Approval? {
@@ -31,7 +31,7 @@ struct Approval {
         return Approval(files: paths, digest: digestForUser, subject: digestToSign)
     }
 
-    /// Returns the `git ls-tree` output for some files, followed by the ids of their commits in the base.
+    /// Returns the files' modes and object ids after the change, and then each commit of the base that has edited them.
     private static func modesAndHistory(of paths: [String], in changed: LabRepositories.Member) throws
         -> [String]
     {

@@ -39,19 +39,19 @@ extension EvidenceBranch {
         return possibleChains.filter(\.store.hasChain)
     }
 
-    /// Returns the seals on this branch that belong to one evidence folder, the newest first.
+    /// Returns the signed descriptions (seals) of the earlier commits of one evidence folder, the newest first.
     ///
-    /// - Parameter heads: The heads of that folder's chains.
+    /// - Parameter heads: The id and the last hash of each list of records in that folder.
     private func seals(ofFolderWith heads: [ChainHead], by keys: Set<PublicKey>) -> [EvidenceSeal] {
-        // A folder is known by the id of its first chain.
+        // `trail` is the id of a list of records. The id of a folder's first list also identifies the folder.
         let folderID = heads.first?.trail
         return seals(by: keys).filter { $0.heads.first?.trail == folderID }
     }
 
-    /// Throws if a running drill has added records to an evidence folder since these hashes were read.
+    /// Throws if a running drill has added records to an evidence folder since `earlierHashes` were read.
     ///
-    /// The new records would list files that the commit lacks. Such a commit would never verify, and nobody could remove
-    /// it from the branch.
+    /// The commit could then contain a record without the files that it lists. The gate would report that commit as
+    /// damaged forever, because evidence cannot be removed from the branch.
     private static func requireUnchanged(
         _ chains: [Chain], of store: EvidenceStore, since earlierHashes: [Set<String>]
     ) throws {
@@ -82,7 +82,7 @@ extension EvidenceBranch {
         if canFastForward { try move(to: tips[0]) }
     }
 
-    /// A list of records, with its subfolder in the evidence: `""` for verdicts, and `mutations/` for controls.
+    /// A list of evidence records, and its subfolder: `""` for verdicts, or `mutations/` for controls.
     private typealias Chain = (store: EvidenceStore, folder: String)
 
     /// Verifies the chains (lists of records) of an evidence folder.
@@ -104,7 +104,9 @@ extension EvidenceBranch {
         return (paths, heads)
     }
 
-    /// Returns the paths that are missing from the commit with this seal; all paths if `seal` is nil.
+    /// Returns those of `paths` that an earlier commit does not contain.
+    ///
+    /// - Parameter seal: The signed description of that commit. If it is nil, all paths are returned.
     private func pathsNotCommitted(_ paths: [String], by seal: EvidenceSeal?) throws -> [String] {
         guard let seal else { return paths }
         let committed = Set(try repository.files(at: seal.tree).map(\.path))
@@ -136,7 +138,7 @@ extension EvidenceBranch {
     /// Adds a commit to the local branch, with a signature (the seal) as the last line of its message.
     ///
     /// - Parameters:
-    ///   - heads: The newest state of each list of records in the tree.
+    ///   - heads: The length and the last hash of each list of evidence records that the commit contains.
     ///   - approval: The digest that the commit approves; nil for a commit that adds evidence.
     private func commit(
         _ subject: String, tree: String, heads: [ChainHead], approval: String?, signedBy key: SigningKey

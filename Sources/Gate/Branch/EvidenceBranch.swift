@@ -42,7 +42,7 @@ struct EvidenceBranch {
     /// Throws if a shallow clone has cut off the history of some commits.
     private static func requireCompleteHistory(of tips: [String], in repository: Repository) throws {
         for root in try repository.outputLines(["rev-list", "--max-parents=0"] + tips + ["--"]) {
-            // Where the history is cut off, git lists a commit as a root although its header names a parent.
+            // In a shallow clone, the oldest commits seem to have no parent. But their raw text still names one.
             let header = try repository.outputLines(["cat-file", "commit", root])
             let lineAfterTree = header.dropFirst().first ?? ""
             let hasParent = lineAfterTree.hasPrefix("parent ")
@@ -60,7 +60,7 @@ struct EvidenceBranch {
         }
     }
 
-    /// Reads the seal of one commit; nil if there is no seal, or if the seal was made for another commit.
+    /// Reads the signature (seal) that ends a commit's message; nil if it is missing or is for another commit.
     ///
     /// - Parameter record: A line `commit ID`, a line `TREE PARENT...`, and then the commit message.
     private static func signedSeal(inLogRecord record: String) -> SignedSeal? {
@@ -71,7 +71,7 @@ struct EvidenceBranch {
             return nil
         }
         let treeAndParents = lines[1].split(separator: " ").map(String.init)
-        // A seal could be copied into the message of another commit, so it must name this tree and these parents.
+        // Someone could copy the signature from another commit. So check that it names this commit's tree and parents.
         guard treeAndParents == [seal.tree] + seal.parents else { return nil }
         return (seal, signer)
     }
@@ -95,7 +95,9 @@ struct EvidenceBranch {
         if isShallow { throw Self.shallowCloneError(repository) }
     }
 
-    /// Whether `git fetch` gets the evidence branch from a remote; also true if the remote has no refspecs.
+    /// Whether `git fetch` gets the evidence branch from a remote.
+    ///
+    /// The git setting `remote.NAME.fetch` says which branches are fetched. If it is not set, the answer is true.
     private func isFetched(from remote: String) -> Bool {
         let refspecs = (try? repository.outputLines(["config", "--get-all", "remote.\(remote).fetch"])) ?? []
         guard !refspecs.isEmpty else { return true }
@@ -119,7 +121,7 @@ struct EvidenceBranch {
         }
     }
 
-    /// Writes the files of the commit that a seal describes into a folder.
+    /// Copies the files of one commit into a folder; `seal` is the signed description of that commit.
     func unpack(_ seal: EvidenceSeal, into folder: URL) throws {
         // A misleading path, such as one with `..`, is skipped, because it could lead out of the folder.
         let files = try repository.regularFiles(at: seal.tree).filter { PathProblem.of($0.path) == nil }

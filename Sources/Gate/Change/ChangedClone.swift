@@ -5,11 +5,11 @@ import Evidence
 ///
 /// A clone is a repository besides the project, such as that of an app. A profile copies it into the lab.
 struct ChangedClone: Sendable {
-    /// The folder under which the rules see this repository's files, with a final slash, such as `clones/webapp/`.
+    /// The prefix that this repository's paths get before the gate's rules are matched, such as `clones/webapp/`.
     let pathPrefix: String
     /// The profiles that copy this repository into their labs.
     let profiles: Set<String>
-    /// Two outlines for each of the ``profiles``: one from before the change, and one from after it.
+    /// The lists of files that each profile's drills depend on, once before the change and once after it.
     let outlines: [ProfileOutline]
 
     /// Finds the changed repository among the repositories that the project's profiles copy into their labs.
@@ -21,7 +21,7 @@ struct ChangedClone: Sendable {
         let changed = lab.changed
         let project = lab.project
         let namesByProfile = names(of: changed.repository, among: clones)
-        // Profiles may name the repository differently. `min()` picks the same name every time.
+        // Two profiles may use different names for this repository. The first name in alphabetical order is used.
         guard let name = namesByProfile.values.min() else {
             throw GateError(
                 "no profile in \(project.baseName) of \(project.repository.path) seeds \(changed.repository.path); "
@@ -37,7 +37,9 @@ struct ChangedClone: Sendable {
         return ChangedClone(pathPrefix: pathPrefix, profiles: Set(namesByProfile.keys), outlines: outlines)
     }
 
-    /// Maps each profile to its name for `repository`, such as `webapp`; profiles without it are left out.
+    /// Returns the name under which each profile uses `repository`, such as `["cluster": "webapp"]`.
+    ///
+    /// Profiles that do not use the repository are left out.
     private static func names(of repository: Repository, among clones: LabRepositories.ClonesByProfile)
         -> [String: String]
     {
@@ -46,9 +48,10 @@ struct ChangedClone: Sendable {
         }
     }
 
-    /// Reads a profile as if it contained the changed repository in a subfolder, such as `clones/webapp/`.
+    /// Finds out which files a profile's drills depend on, including files of the changed repository.
     ///
-    /// The profile's own files come from the project's base. The files in the subfolder come from `commit`.
+    /// The changed repository is read at `commit`, and is treated as a subfolder of the profile, such as
+    /// `clones/webapp/`. The profile's own files are read from the project's base.
     private static func outline(
         of profile: String, in lab: LabRepositories, cloneAt commit: String, below pathPrefix: String
     ) throws -> ProfileOutline {
@@ -69,8 +72,11 @@ struct ChangedClone: Sendable {
     /// Removes ``pathPrefix`` from a path, which gives the file's path inside the clone.
     func pathInClone(of path: String) -> String { String(path.dropFirst(pathPrefix.count)) }
 
-    /// Whether a case, a probe, a store or a fidelity gate refers to this file of the clone.
+    /// Whether this file of the changed repository defines what a profile tests, as the script of a probe does.
     func isNamedByChecks(_ path: String) -> Bool {
-        outlines.contains { $0.isJudged(by: $0.materials.path(path)) }
+        outlines.contains { outline in
+            let pathInProject = outline.materials.path(path)
+            return outline.isJudged(by: pathInProject)
+        }
     }
 }

@@ -21,9 +21,10 @@ struct Classification: Sendable, Equatable {
     /// For each changed path, the profiles that own it; empty for a file that all profiles share.
     private var owners: [String: Set<String>] = [:]
 
-    /// Matches each changed file against the rules.
+    /// Matches each changed file against the gate's rules.
     ///
-    /// The map is skipped if only the columns that `drillctl map update` writes have changed.
+    /// `drillctl map update` writes the latest results into `RECOVERY_MAP.md`. Such an edit alone needs no drill, so it
+    /// is ignored.
     init(of change: ChangeDiff, by configuration: GateConfiguration) {
         // The expressions are compiled here, so that they are not compiled again for each file.
         let rules = configuration.rules.rules.map { (rule: $0, expression: $0.expression) }
@@ -36,15 +37,15 @@ struct Classification: Sendable, Equatable {
     /// The classes that the change touches.
     var classes: Set<ChangeClass> { Set(touches.map(\.changeClass)) }
 
-    /// Returns the profiles that own a changed file of this class.
+    /// Returns the profiles to which the changed files of this class belong.
     ///
-    /// Only the labs of these profiles can show the effect of such a file.
+    /// Only the labs of these profiles use those files, so only they can test the change.
     func profiles(touching changeClass: ChangeClass) -> Set<String> {
         let paths = touches.filter { $0.changeClass == changeClass }.map(\.path)
         return Set(paths.flatMap { owners[$0] ?? [] })
     }
 
-    /// Whether the change has a file of this class that belongs to no single profile, but is shared by all.
+    /// Whether a changed file of this class is shared by all profiles.
     func sharedFileTouches(_ changeClass: ChangeClass) -> Bool {
         touches.contains { $0.changeClass == changeClass && owners[$0.path, default: []].isEmpty }
     }
@@ -62,6 +63,7 @@ struct Classification: Sendable, Equatable {
         let matchingRules = Self.rules(rulesForPath, matchingContentOf: file)
         addClasses(of: path, from: matchingRules, under: configuration)
 
+        // `judgesChanges` is true for a file that controls the gate, CI or a drill's checks.
         let needsApproval =
             matchingRules.contains(where: \.needsApproval) || configuration.judgesChanges(path)
         if needsApproval, !pathsToApprove.contains(path) { pathsToApprove.append(path) }
@@ -75,13 +77,15 @@ struct Classification: Sendable, Equatable {
     }
 
     /// Records the change classes that the matching rules give to a file.
+    ///
+    /// A rule may call a file harmless, so that it needs no drill. That is overruled if a verdict depends on the file.
     private mutating func addClasses(
         of path: String, from matchingRules: [Rules.Rule], under configuration: GateConfiguration
     ) {
         for rule in matchingRules { addTouches(of: rule.classes, path: path, why: rule.why) }
         if Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) {
-            // Drills may read this file, so it is not harmless. A playbook (`ansible`) or the runbook
-            // (`recovery`) could use it, so it gets both classes.
+            // The rules call this file harmless, but verdicts depend on it. A playbook or the runbook could read it, so
+            // it gets the classes of both: `ansible` and `recovery`.
             addTouches(
                 of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")
         }
@@ -97,7 +101,9 @@ struct Classification: Sendable, Equatable {
         addTouches(of: ChangeClass.allCases, path: file.path, why: "cannot be seen")
     }
 
-    /// Returns the rules that have no `content` expression, or whose expression matches a line of the file.
+    /// Keeps the rules that apply to the file's text.
+    ///
+    /// A rule's `content` is a regular expression that must match a line of the file. A rule without it always applies.
     private static func rules(_ rules: [CompiledRule], matchingContentOf file: ChangedFile) -> [Rules.Rule] {
         let matching = rules.filter { rule, expression in
             rule.content == nil || file.contains(expression, includingUnchangedLines: rule.readsWholeFile)
@@ -105,9 +111,9 @@ struct Classification: Sendable, Equatable {
         return matching.map(\.rule)
     }
 
-    /// Whether these rules agree that a file is harmless.
+    /// Whether the rules say that a file is harmless, which means that it needs no drill.
     ///
-    /// Rules with a `content` expression are ignored. If no rule is left, the answer is false.
+    /// Only rules that match by path alone count. There must be at least one, and all must say `harmless: true`.
     private static func declareHarmless(_ rules: [Rules.Rule]) -> Bool {
         let pathRules = rules.filter { $0.content == nil }
         return !pathRules.isEmpty && pathRules.allSatisfy(\.isHarmless)
@@ -136,7 +142,8 @@ extension RecoveryMap {
         guard file.path == GateConfiguration.mapFile else { return false }
         let keepsFileAndMode = !file.isNew && !file.isDeleted && file.oldMode == file.newMode
         let showsNewLines = !file.isContentHidden && !file.added.isEmpty
-        // No line may move. Otherwise a change could remove a row unnoticed, by moving it out of the table.
+        // Each new line must replace an old line at the same position. Otherwise a change could disable a row of the
+        // map unnoticed, by moving it out of the table.
         let keepsLineNumbers = file.removedAt == file.addedAt
         guard keepsFileAndMode, showsNewLines, keepsLineNumbers else { return false }
         return zip(file.removed, file.added).allSatisfy(differOnlyInWrittenColumns)

@@ -7,7 +7,7 @@ struct DiffReader {
     private var next = 0
 
     init(_ text: String) {
-        // Splits by bytes and not by Character: "\r\n" is one Character, and a file may contain lone carriage returns.
+        // The text is split by bytes. Swift treats "\r\n" as one Character, so splitting at "\n" would miss it.
         var lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             .map(Substring.init)
         if lines.last?.isEmpty == true { lines.removeLast() }
@@ -81,7 +81,7 @@ struct DiffReader {
             file.newMode = String(mode)
             file.isNew = true
         } else if let index = take("index ") {
-            // If the mode is unchanged, the line is `index OLD..NEW MODE`.
+            // If the file's mode is unchanged, it is the second word here, as in `index 1a2b3c..4d5e6f 100644`.
             let words = index.split(separator: " ")
             if words.count == 2 {
                 file.oldMode = String(words[1])

@@ -2,8 +2,8 @@ import Evidence
 
 /// The gate configuration and the trusted keys with which a change is judged.
 ///
-/// Normally both come from the base, so that a change cannot loosen its own rules. If the change edits files such as the
-/// rules, and a person has approved those edits, both come from the change.
+/// Normally both are read from the base, so that a change cannot loosen its own rules. The exception is a change that
+/// needs a person's approval and has got it. Then both are read from the changed commit.
 struct ApplicableConfiguration {
     let configuration: GateConfiguration
     /// The keys whose evidence counts.

@@ -11,7 +11,9 @@ struct GateBuilder {
 
     private var lab: LabRepositories { change.lab }
     private var project: Repository { lab.project.repository }
-    /// The project's commit after the change; it equals the project's base if the change is in another repository.
+    /// The project's commit after the change.
+    ///
+    /// If the change is in another repository, such as an app's, the project is unchanged, and this is its base commit.
     private var head: String { lab.project.head }
     private var configuration: GateConfiguration { applicable.configuration }
 
@@ -22,10 +24,10 @@ struct GateBuilder {
         request.requiresSignature || (request.isForRun && !applicable.keys.isEmpty)
     }
 
-    /// Finds the evidence, which the caller must close after use.
+    /// Finds the evidence; the caller must close it after use.
     ///
-    /// If signatures are required, the gate prefers the evidence branch, as CI does. But `--run` and `--approve` also need
-    /// the local evidence, which may not be on that branch yet.
+    /// If signatures are required, only the evidence branch is normally read, as in CI. `--run` and `--approve` read
+    /// the local evidence folders too, because new verdicts may not be on the branch yet.
     func openEvidence() throws -> EvidenceSource {
         try EvidenceSource.open(
             named: request.evidence, in: project.path, branch: change.branch,
@@ -35,13 +37,14 @@ struct GateBuilder {
 
     /// Verifies the evidence, and returns a gate that is ready to decide.
     func makeGate(reading source: EvidenceSource) throws -> PromotionGate {
-        let trails = try verify(source)
+        let evidence = try verify(source)
+        // Materials are a drill's inputs, such as playbooks. A verdict counts only while their digests stay the same.
         let profileMaterials = try materialsByProfile()
         let rowMaterials = try RowMaterials(in: project, at: head, profileMaterials: profileMaterials)
         var gate = PromotionGate(
             configuration: configuration,
-            verdicts: readVerdicts(from: trails, rowMaterials: rowMaterials),
-            evidenceProblems: trails.problems,
+            verdicts: readVerdicts(from: evidence, rowMaterials: rowMaterials),
+            evidenceProblems: evidence.problems,
             undrilledSections: try undrilledSections(),
             requiresSignature: requiresSignature,
             pathsToApprove: change.pathsToApprove,
@@ -51,23 +54,26 @@ struct GateBuilder {
             materials: rowMaterials.materials(of:),
             profiles: try digestsForChecks(from: profileMaterials))
         gate.changedFiles = makeChangedFilesLookup()
-        gate.controls = try makeControlJudge(reading: trails)
+        gate.controls = try makeControlJudge(reading: evidence)
         gate.badNight = try makeBadNightJudge()
         return gate
     }
 
-    /// Verifies the evidence against the trusted keys and the optional `--trusted-head` file.
+    /// Verifies the hashes and signatures of the evidence, and returns its contents.
+    ///
+    /// The optional `--trusted-head` file holds an earlier hash of the evidence. It reveals edits of old records.
     private func verify(_ source: EvidenceSource) throws -> Trails {
         let trustedHead = try request.trustedHead.map { try ChainHead(contentsOf: URL(filePath: $0)) }
         return try Trails(in: source, trusting: applicable.keys, against: trustedHead)
     }
 
     /// Returns the verdicts in the verified evidence, the oldest first.
-    private func readVerdicts(from trails: Trails, rowMaterials: RowMaterials) -> [ProvenVerdict] {
-        // This table lets a verdict count even if its runbook was checked out with CRLF line endings.
+    private func readVerdicts(from evidence: Trails, rowMaterials: RowMaterials) -> [ProvenVerdict] {
+        // A section has another digest in a checkout with CRLF line endings. This table translates that digest into the
+        // normal one, so that verdicts from such a checkout still count.
         let sectionDigests = rowMaterials.sectionDigestsByCRLFDigest(of: configuration.map.rows)
         var reader = VerdictReader(in: lab, sectionDigestsByCRLFDigest: sectionDigests)
-        return trails.cases.map { reader.read($0) }
+        return evidence.cases.map { reader.read($0) }
     }
 
     /// Returns the digests of each profile's materials after the change.
@@ -76,6 +82,7 @@ struct GateBuilder {
     private func materialsByProfile() throws -> [String: [Material: String]] {
         var byProfile: [String: [Material: String]] = [:]
         for profile in try project.profiles(at: head) {
+            // Some digests are computed from git's list of files, and others from the files' contents.
             let fromObjectIDs = try project.materials(at: head, profile: profile)
             let fromContents = try project.subjects(at: head, profile: profile)
             var materials = fromObjectIDs.merging(fromContents) { _, digestOfContent in digestOfContent }
@@ -90,7 +97,8 @@ struct GateBuilder {
 
     /// Returns the digests of each profile's files, before and after the change.
     ///
-    /// Only profiles with checks (`Apply` or fidelity gates) are included.
+    /// Only the profiles under `checks` in the policy are included. A check is a test without a fault, such as
+    /// `drillctl apply`. Its verdict counts only if it matches these digests.
     private func digestsForChecks(from materials: [String: [Material: String]]) throws
         -> [String: ProfileDigests]
     {
@@ -108,9 +116,9 @@ struct GateBuilder {
     }
 
     /// Returns the judge of the controls (runs with an empty runbook section); nil if the policy requires no controls.
-    private func makeControlJudge(reading trails: Trails) throws -> ControlJudge? {
+    private func makeControlJudge(reading evidence: Trails) throws -> ControlJudge? {
         guard configuration.policy.emptySectionMustFail else { return nil }
-        let (controls, problems) = try trails.controls()
+        let (controls, problems) = try evidence.controls()
         return ControlJudge(
             controls: controls.map(VerdictReader.verdict), problems: problems, checks: manifestChecks,
             requiresSignature: requiresSignature)
@@ -121,7 +129,7 @@ struct GateBuilder {
         return try BadNightJudge(of: configuration.map.rows, checks: manifestChecks)
     }
 
-    /// Returns a message for each undrilled part of a changed runbook.
+    /// Returns a message for each step or section of a changed runbook that no drill runs.
     private func undrilledSections() throws -> [String] {
         // Runbooks are in the project, so a change in another repository cannot edit them.
         guard lab.isProjectChanged else { return [] }
@@ -130,7 +138,7 @@ struct GateBuilder {
         // A step above the first heading is in no section, so no drill runs it.
         let stepsAboveHeadings = sortedRunbooks.flatMap(\.problemsBeforeSections)
         let mapCheck = MapCheck(map: configuration.map, runbooks: runbooks, drills: [:], today: Day(Date()))
-        // A section needs no drill if the map has a waiver for it.
+        // This leaves out the sections that the map lists as exceptions (waivers), which need no drill.
         let sectionsWithoutDrill = mapCheck.uncovered()
         return (stepsAboveHeadings + sectionsWithoutDrill).map(\.description)
     }
@@ -154,9 +162,9 @@ struct GateBuilder {
         return runbooks
     }
 
-    /// Returns a function that tells which edited files have made a verdict outdated.
+    /// Returns a function that lists the files whose edits have made a verdict outdated.
     ///
-    /// Its answer is incomplete if git no longer has the drilled commit.
+    /// The list is incomplete if the verdict's commit no longer exists in git, for example after a rebase.
     private func makeChangedFilesLookup() -> @Sendable (ProvenVerdict) -> [String] {
         let profiles = change.configurationOfHead.profiles
         let projectHistory = History(of: lab.project)
@@ -171,9 +179,10 @@ struct GateBuilder {
         }
     }
 
-    /// Lists the files that were edited in the clones since a verdict's run, such as `clones/webapp/values.yaml`.
+    /// Lists the files of the lab's other repositories (clones) that were edited since a verdict's run.
     ///
     /// - Parameter histories: The history of each clone, by the clone's name.
+    /// - Returns: Paths such as `clones/webapp/values.yaml`.
     private static func pathsChanged(inClones histories: [String: History], since verdict: ProvenVerdict)
         -> [String]
     {

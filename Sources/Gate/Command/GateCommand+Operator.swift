@@ -2,7 +2,7 @@ import DrillManifest
 package import Evidence
 import Foundation
 
-/// The parts of `drillctl gate --run` and `--approve`, which run on the machine that has the signing key.
+/// The code for `drillctl gate --run` and `--approve`; these run on the user's machine, which has the signing key.
 extension GateCommand {
     /// The options on this command line that cannot be combined with `--run`, such as `--json`.
     ///

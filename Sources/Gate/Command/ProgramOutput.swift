@@ -40,7 +40,7 @@ package enum ProgramOutput {
     ///
     /// A closed pipe is not an error, because the reader wants no more.
     package static func flush() -> Int32? {
-        // `fflush(nil)` would block while another thread reads from the terminal.
+        // Flush only stdout. Flushing all streams with `fflush(nil)` would block while another thread reads stdin.
         guard fflush(stdout) != 0, errno != EPIPE else { return nil }
         return errno
     }

@@ -12,7 +12,9 @@ struct Promotion {
         let base: String?
         /// The evidence folder; nil for the default folders.
         let evidence: String?
-        /// The path of a file with the saved output of `drillctl head`, which reveals later edits of the evidence.
+        /// The path of a file with an earlier hash of the evidence, as `drillctl head` prints it.
+        ///
+        /// The gate compares the evidence with this hash, to detect whether old records were edited.
         let trustedHead: String?
         /// Whether evidence counts only if a trusted key signed it.
         let requiresSignature: Bool
@@ -20,9 +22,9 @@ struct Promotion {
         let decided: String?
         /// The extra change classes that `--class` requires.
         let asked: Set<ChangeClass>
-        /// Whether the gate runs for `--run` or `--approve`, which prepare the evidence for CI.
+        /// Whether the user has given `--run` or `--approve`, which prepare the evidence for CI.
         ///
-        /// The gate then also reads local evidence that is not yet on the evidence branch, but judges it as CI will.
+        /// The gate then applies the same rules as in CI. Unlike CI, it also reads the evidence in local folders.
         var isForRun = false
     }
 
@@ -36,7 +38,8 @@ struct Promotion {
     let verdicts: [ProvenVerdict]
     /// The changed files that need a person's approval; nil if there are none.
     let fileApproval: Approval?
-    /// The results of `Apply` that need a person's approval, such as data lost with `--may-differ`; nil if there are none.
+    /// The effects of the change that a person must approve, such as data that `drillctl apply` lost; nil if there are
+    /// none.
     let outcomeApproval: Approval?
     let decision: Decision
 
@@ -64,10 +67,11 @@ struct Promotion {
             decision: decision)
     }
 
-    /// Decides on a change.
+    /// Decides on a change, and takes into account whether a person has approved its effects.
     ///
-    /// - Returns: The decision, and the approval needed for the outcome of `Apply`, such as lost data. The approval is nil
-    ///   if none is needed.
+    /// `drillctl apply` can find effects that need approval, such as lost data. A first decision shows which those are.
+    ///
+    /// - Returns: The decision, and the approval that the effects need; the approval is nil if they need none.
     private static func decide(_ change: ProposedChange, with gate: PromotionGate) throws -> (
         decision: Decision, outcomeApproval: Approval?
     ) {

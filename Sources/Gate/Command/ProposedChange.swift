@@ -36,10 +36,10 @@ struct ProposedChange {
             pathsToApprove: pathsToApprove, keysOfBase: keysOfBase, decidedDigests: decidedDigests, now: now)
     }
 
-    /// Reads the diff of the changed repository, with the paths that the rules expect.
+    /// Reads the diff of the repository that contains the change.
     ///
-    /// - Parameter clone: Nil if the change is in the project itself. Otherwise each path gets the clone's folder before
-    ///   it, such as `clones/webapp/`.
+    /// - Parameter clone: That repository if it is not the project, but for example an app's. Each path then gets a
+    ///   prefix such as `clones/webapp/`, which the gate's rules expect.
     private static func readDiff(of changed: LabRepositories.Member, clone: ChangedClone?) throws
         -> ChangeDiff
     {
@@ -63,7 +63,8 @@ struct ProposedChange {
         }
         let isSameCommit = project.base == project.head
         var base = isSameCommit ? head : try project.repository.gateConfiguration(at: project.base)
-        // Only the head's profiles know a new file, and only the base's profiles know a deleted one.
+        // Each configuration also gets the other's profiles. An added file appears only in the new profiles, and a
+        // deleted file only in the old profiles.
         base.profilesOfOtherRevision = Array(head.profiles.values)
         head.profilesOfOtherRevision = Array(base.profiles.values)
         return (base, head)
@@ -74,11 +75,11 @@ struct ProposedChange {
         try Approval.describing(paths, with: outcome, in: lab.changed, clone: configurationOfHead.clone)
     }
 
-    /// Describes the approval that the results of `Apply` need; nil if they need none.
+    /// Describes the approval needed for effects that `drillctl apply` found, such as lost data; nil if none is needed.
     func approvalOfOutcome(in decision: Decision) throws -> Approval? {
         let outcome = decision.drills.flatMap(\.toApprove)
         guard !outcome.isEmpty else { return nil }
-        // The approval is tied to the changed files that have a change class. So an edit of the docs keeps it valid.
+        // The approval covers only the changed files that have a class. Docs have none, so editing them keeps it valid.
         return try approval(of: decision.touches.map(\.path), with: outcome)
     }
 

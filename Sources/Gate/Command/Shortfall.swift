@@ -11,11 +11,11 @@ package struct Shortfall {
 
         package let kind: Kind
         package let profile: String
-        /// The name of the drill or the fidelity gate, or `Apply`.
+        /// The name of the drill, such as `VaultSeal`, or of a check without a fault, such as `Parity` or `Apply`.
         package let name: String
-        /// The name of the case; empty for a fidelity gate or a plain `Apply`.
+        /// The name of the case; empty for a check that has no cases, such as `drillctl apply` without options.
         package let `case`: String
-        /// The options for a run of `Apply`: the drill for `--after`, and the bad-night variant.
+        /// The options for `drillctl apply`: the drill that runs first (`--after`), and the bad-night variant.
         package let changeCase: ChangeCase
         /// The duration of the last run that passed or failed, in seconds.
         package let lastSeconds: Double?
@@ -74,8 +74,9 @@ package struct Shortfall {
         if drillCase.needs(anyOf: [.control, .signedControl]) { missingKinds.append(.control) }
         if drillCase.needs(anyOf: [.drill, .signedDrill]) { missingKinds.append(kind) }
 
-        let isPlainCheck = kind != .drill && drillCase.changeCase == .plain
-        let caseName = isPlainCheck ? "" : drillCase.name
+        // A check without a fault, such as `drillctl apply`, has a case name only if it runs with options.
+        let isCheckWithoutOptions = kind != .drill && drillCase.changeCase == .plain
+        let caseName = isCheckWithoutOptions ? "" : drillCase.name
         let earlierRuns = runs(of: drillCase, in: drill, among: promotion.verdicts)
         let lastPassOrFailure = earlierRuns.last { $0.result != .unproven }
         return missingKinds.map { missingKind in
@@ -94,12 +95,14 @@ package struct Shortfall {
             verdict.profile == drill.profile && verdict.drill == drill.drill
                 && verdict.changeCase.afterDrill == drillCase.changeCase.afterDrill
         }
-        // For `Apply` and fidelity gates, the name of the case does not matter.
+        // Only a drill's runs are told apart by case name. For a check such as `drillctl apply`, all runs match.
         guard kind(of: drill) == .drill else { return runs }
         return runs.filter { $0.case == drillCase.name }
     }
 
-    /// Tells a drill, `Apply` and a fidelity gate apart; only a drill has a runbook section.
+    /// Returns whether a required run is a drill, a run of `drillctl apply`, or a fidelity gate.
+    ///
+    /// A fidelity gate checks that the lab is like production. Of the three, only a drill has a runbook section.
     private static func kind(of drill: RequiredDrill) -> Item.Kind {
         if drill.section != nil { return .drill }
         return drill.isApply ? .apply : .fidelityGate
@@ -116,19 +119,20 @@ package struct Shortfall {
         return obstacles
     }
 
-    /// Lists the problems with the labs' stand-ins.
+    /// Lists the reasons why the gate does not accept a lab's stand-ins.
     ///
-    /// A stand-in needs a grant, which is a permission in the policy. If grants are missing, only those are listed.
+    /// The gate's policy must allow each stand-in with an entry called a grant. If any grant is missing, only the
+    /// missing grants are listed.
     private static func standInProblems(in promotion: Promotion) -> [String] {
         let missingGrants = promotion.decision.drills.flatMap { drill in
             promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
         }
         if !missingGrants.isEmpty { return missingGrants }
-        // A stand-in can have other problems too, such as being unable to show a case's fault.
+        // No grant is missing. But a stand-in may still be unsuitable, for example if it cannot show the case's fault.
         return messages(in: promotion.decision, withRemedy: .realComponentOrGrant)
     }
 
-    /// Returns the message of each obstacle that has this remedy.
+    /// Returns the gate's objections to single cases, but only those that the user can fix with `remedy`.
     private static func messages(in decision: Decision, withRemedy remedy: Obstacle.Remedy) -> [String] {
         let obstacles = decision.drills.flatMap(\.cases).flatMap(\.obstacles)
         return obstacles.filter { $0.remedy == remedy }.map(\.message)
@@ -185,7 +189,7 @@ package struct Shortfall {
             return "\(path) has files that are not committed\(files): commit or stash them"
         }
         guard mustBeAtBase else { return nil }
-        // The change is in another repository, so `member.head` is the same commit as the base.
+        // This repository does not contain the change, so its `head` is the same commit as its base.
         let baseTree = try member.repository.treeID(at: member.head)
         if checkedOutTree == baseTree { return nil }
         return "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
@@ -216,13 +220,14 @@ extension GateConfiguration {
     fileprivate func missingGrants(in profile: String, for classes: [ChangeClass]) -> [String] {
         var messages: [String] = []
         let replacedComponents = components(of: profile).filter { $0.kind != .same }
-        for part in replacedComponents {
-            // `part.changeClasses` comes from `parity.yml`. Only these classes need a grant.
-            for changeClass in classes where part.changeClasses.contains(changeClass) {
-                let grants = policy.grants(for: part.standIn, replacing: part.component, in: changeClass)
+        for replaced in replacedComponents {
+            // `parity.yml` lists the change classes for which this component matters. Other classes need no grant.
+            for changeClass in classes where replaced.changeClasses.contains(changeClass) {
+                let grants = policy.grants(
+                    for: replaced.standIn, replacing: replaced.component, in: changeClass)
                 if grants.contains(where: { $0.isValid(at: Date()) }) { continue }
                 messages.append(
-                    "\(part.standIn ?? "nothing") stands in for \(part.component), which does not count for class \(changeClass): "
+                    "\(replaced.standIn ?? "nothing") stands in for \(replaced.component), which does not count for class \(changeClass): "
                         + "grant it in \(GateConfiguration.policyFile)")
             }
         }
