@@ -27,11 +27,14 @@ package struct GateConfiguration: Sendable {
     let standIns: [String: ParityManifest]
     /// The profiles that the map or the policy names.
     let profiles: [String: ProfileOutline]
-    /// The profiles on the other side of the change: the new ones if ``profiles`` has the old ones, and vice versa.
+    /// The profiles of the other commit that the gate compares.
     ///
-    /// The gate needs both: only the new profiles know an added file, and only the old ones know a deleted file.
+    /// If this configuration is from before the change, these are the profiles after the change, and vice versa. The
+    /// gate needs both: only the new profiles list an added file, and only the old ones list a deleted file.
     var profilesOfOtherRevision: [ProfileOutline] = []
-    /// The changed repository, such as an app's; nil if the change is in the project itself.
+    /// The repository with the change, if that is a separate one that the lab copies, such as an app's repository.
+    ///
+    /// It is nil if the change is in the repository that has the profiles.
     var clone: ChangedClone?
 
     /// The names of the profiles that have a manifest.
@@ -73,7 +76,7 @@ package struct GateConfiguration: Sendable {
     private static func profileNames(
         in map: RecoveryMap, and policy: Policy, reading read: (String) throws(GateError) -> String
     ) -> Set<String> {
-        // A new profile may have no drill yet, so it is not in the map. It counts if it has a manifest in `drills/`.
+        // The map lacks a profile that has no drill yet. So also take the policy's profiles that have a manifest.
         let policyProfiles = policy.checks.keys.filter { name in
             let manifest = try? read("drills/\(name)/\(ProfileMaterials.manifest)")
             return manifest != nil
@@ -112,19 +115,23 @@ package struct GateConfiguration: Sendable {
         return changeClass.canBeApplied && !checks.contains(Verdict.applySuite) && !checks.contains("Plan")
     }
 
-    /// Whether editing a file can make a verdict outdated; a rule cannot declare such a file harmless.
+    /// Whether editing a file can make a verdict outdated.
+    ///
+    /// If so, `harmless: true` in `.gate/rules.yml` has no effect on the file.
     func bindsVerdicts(to path: String) -> Bool {
-        // A verdict depends on all files of the lab's other repositories, so any edit there makes it outdated.
+        // The lab can copy other repositories, such as an app's. Any edit in one of them makes the verdicts outdated.
         let isChangeInOtherRepository = clone != nil
         if isChangeInOtherRepository { return true }
         return (profiles.values + profilesOfOtherRevision).contains { $0.isBound(to: path) }
     }
 
-    /// Whether a file controls the gate, CI or a drill's checks; a person must approve any edit of it.
+    /// Whether a file decides how changes are tested, so that a person must approve any edit of the file.
+    ///
+    /// Examples are the gate's rules, a CI workflow and a probe's script.
     func judgesChanges(_ path: String) -> Bool {
         let pathInRepository = clone?.pathInClone(of: path) ?? path
         if pathInRepository.lies(in: Self.gateAndCIPaths) { return true }
-        // A drill's checks are defined by files such as a probe's script.
+        // A file also counts if a manifest uses it in a test, for example as a probe's script.
         if let clone { return clone.isNamedByChecks(path) }
         return profiles.values.contains { $0.isJudged(by: path) }
     }

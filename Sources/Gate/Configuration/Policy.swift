@@ -68,7 +68,9 @@ struct Policy: Sendable {
     /// How old a verdict may be, in days.
     let maxAgeDays: Int
     let grants: [Grant]
-    /// The checks (`Apply` and fidelity gates) that must pass in addition to the drills, by profile and change class.
+    /// The checks that must pass in addition to the drills, by profile and change class.
+    ///
+    /// For example, `Apply` applies the change to a running lab, and `Parity` compares the lab with production.
     let checks: [String: [ChangeClass: [String]]]
     /// Whether each case needs a control, which is a failed run with an empty runbook section.
     ///

@@ -34,7 +34,8 @@ struct Rules: Sendable {
             paths = try fields.require("paths").strings()
             content = try fields["content"]?.string()
             readsWholeFile = try fields["wholeFile"]?.bool() ?? false
-            // An empty `why:` is allowed. If the key is missing altogether, `require` throws.
+            // The key `why` must be present, but its value may be empty. `require` throws for an empty value too, so it
+            // is called only to report a missing key.
             let hasWhyKey = try node.entries().contains { $0.key == "why" }
             let whyNode = hasWhyKey ? fields["why"] : try fields.require("why")
             why = try whyNode?.string() ?? ""
@@ -44,7 +45,8 @@ struct Rules: Sendable {
         /// Throws if the rule's keys contradict each other, or if `content` is not a regular expression.
         private func validate(_ node: YAMLNode, contentNode: YAMLNode?, harmless: Bool) throws(YAMLError) {
             if paths.isEmpty { throw node.error("`paths` is empty; a rule needs at least one pattern") }
-            if harmless, !classes.isEmpty || needsApproval || content != nil {
+            let hasClassesApprovalOrContent = !classes.isEmpty || needsApproval || content != nil
+            if harmless, hasClassesApprovalOrContent {
                 throw node.error("a rule with `harmless: true` cannot have `classes`, `decided` or `content`")
             }
             if !harmless, classes.isEmpty { throw node.error("a rule needs `classes`, or `harmless: true`") }

@@ -2,14 +2,18 @@ import Evidence
 import Foundation
 import Runbooks
 
-/// Digests of a profile's files; a verdict of `Apply` or of a fidelity gate counts only if it matches them.
+/// The digests of a profile's files before and after the change.
+///
+/// The verdict of a check, such as `Apply`, counts only if its run used the files with these digests.
 struct ProfileDigests: Sendable {
     /// The digests of the profile's inputs (``Material``) after the change.
     var head: [Material: String] = [:]
     /// The digest of the lab's files before the change; a run of `Apply` counts only if it started from these files.
     var base: String?
 
-    /// Whether a verdict's run started from ``base``; always true for a fidelity gate, which does not use the base.
+    /// Whether a run of `Apply` started from the lab as it was before this change (``base``).
+    ///
+    /// Other checks, such as `Parity`, do not start from the base, so the answer is always true for them.
     fileprivate func fitsBase(_ verdict: ProvenVerdict) -> Bool {
         guard verdict.kind == .apply else { return true }
         guard let labBeforeRun = verdict.appliedTo else { return false }
@@ -44,7 +48,7 @@ struct CaseJudge {
         return state(named: name, from: caseVerdicts, against: requirement)
     }
 
-    /// Judges one case of a check, which is `Apply` or a fidelity gate.
+    /// Judges one case of a check, such as `Apply` or `Parity`.
     func state(
         ofCheck check: String, as changeCase: ChangeCase, in profile: String, with digests: ProfileDigests,
         for classes: Set<ChangeClass>
@@ -68,6 +72,8 @@ struct CaseJudge {
     }
 
     /// Returns the name under which the gate prints one case of a check.
+    ///
+    /// Every check other than `Apply` tests that the lab is like production. The manual calls it a "fidelity gate".
     private static func displayName(of changeCase: ChangeCase, inCheck check: String) -> String {
         guard changeCase == .plain else { return changeCase.name }
         return check == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
@@ -83,19 +89,21 @@ struct CaseJudge {
         }
     }
 
-    /// Returns the newest reliable verdict of `Apply` or `Plan` with these inputs; nil if there is none.
+    /// Returns the newest verdict that has these inputs and describes what the change does; nil if there is none.
+    ///
+    /// Verdicts are skipped if their run had uncommitted edits, or if they lack a required signature.
     private func newestReportOfChange(
         among oldestFirst: [ProvenVerdict], withInputs inputs: [Material: String]
     ) -> ProvenVerdict? {
         oldestFirst.last { verdict in
-            // A verdict of `Plan` is recognized by its `change` report.
+            // The check `Plan`, which previews a change to DNS, also writes a `change` report.
             let reportsChange = verdict.kind == .apply || verdict.change != nil
             return reportsChange && verdict.materials == inputs
                 && verdict.isReliable(requiringSignature: requiresSignature)
         }
     }
 
-    /// What a verdict must fit in order to count: the profile, the digests of the drill's inputs, and the change classes.
+    /// What the gate requires of a verdict: its profile, the digests of its inputs, and the classes that it must cover.
     private struct Requirement {
         let profile: String
         let materials: [Material: String]
@@ -110,7 +118,7 @@ struct CaseJudge {
         var result = RequiredDrill.Case(name: name, obstacles: obstacles)
         guard obstacles.isEmpty else { return result }
 
-        // The case has passed. Collect its warnings.
+        // The case has passed. Copy the details of the accepted verdict, and count the failures with the same inputs.
         let withSameInputs = oldestFirst.filter { $0.materials == requirement.materials }
         let passedOrFailed = withSameInputs.filter { $0.result != .unproven }
         let acceptedVerdict = passedOrFailed.last { $0.isReliable(requiringSignature: requiresSignature) }
@@ -134,7 +142,8 @@ struct CaseJudge {
 
     /// Explains why no verdict of a case counts; empty if a verdict counts.
     ///
-    /// The newest verdict that gets through all filters decides. If a filter leaves none, the obstacle says why.
+    /// A usable verdict is signed (if that is required), comes from committed files, and has the same inputs as the
+    /// change. The newest usable verdict decides. If there is none, the obstacle names the condition that was not met.
     private func obstacles(among newestFirst: [ProvenVerdict], against requirement: Requirement) -> [Obstacle]
     {
         let signed = requiresSignature ? newestFirst.filter(\.isTrusted) : newestFirst

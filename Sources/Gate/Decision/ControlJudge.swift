@@ -50,11 +50,14 @@ struct ControlJudge: Sendable {
         row.section != Runbook.noSection && !manifest.healsItself(drill: row.drill, case: caseName)
     }
 
-    /// Returns the newest control with a clear result, or else the newest control; nil for an empty list.
+    /// Picks the control (a run with an empty runbook section) by which the gate judges a case; nil for an empty list.
+    ///
+    /// It is the newest control that either passed, or failed in a way that counts. If there is no such control, it is
+    /// simply the newest one.
     private func decidingControl(among oldestFirst: [ProvenVerdict]) -> ProvenVerdict? {
         let conclusive = oldestFirst.last { control in
             let isValidFailure = flaw(of: control) == nil
-            // Even an unsigned pass is a clear result: the lab may recover without the runbook.
+            // A pass without the runbook suggests that the lab recovers by itself. So even an unsigned pass decides.
             return isValidFailure || control.result == .passed
         }
         return conclusive ?? oldestFirst.last

@@ -43,7 +43,7 @@ enum NextSteps {
     private static func commands(for decision: Decision, under configuration: GateConfiguration, base: String)
         -> [String]
     {
-        // Controls run first. A drill's evidence lists them, so the gate notices if one is deleted later.
+        // List the controls first. A later drill records which controls exist, so the gate notices if one is deleted.
         var lines = decision.drills(needing: [.control, .signedControl]).map(controlCommand)
         let toRun = decision.drills(needing: [.drill, .signedDrill])
         for profile in Set(toRun.map(\.profile)).sorted() {
@@ -72,7 +72,7 @@ enum NextSteps {
         }
     }
 
-    /// Returns the lines that tell the user how to run a profile's missing drills and fidelity gates.
+    /// Returns the lines that tell the user how to run a profile's missing drills, and its checks other than `Apply`.
     private static func drillCommands(
         for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
     ) -> [String] {
@@ -81,7 +81,8 @@ enum NextSteps {
         let needsKey = drills.flatMap(\.cases).contains { $0.needs(anyOf: [.signedDrill]) }
         if needsKey { command += keyHint }
         var lines = ["commit everything, then: \(command)"]
-        // With a manifest, the command may skip some cases of a drill, such as those that need VMs.
+        // For a profile with a manifest, the command may skip a case. For example, containers cannot run a case that
+        // needs VMs.
         let hasRunbookDrill = drills.contains { $0.section != nil }
         if configuration.manifestProfiles.contains(profile), hasRunbookDrill {
             lines.append("if that lists a case as not run, also run the command that it names for the case")
@@ -101,7 +102,7 @@ enum NextSteps {
             return needsBadNight ? command + " --bad-night" : command
         }
         var command = "make drill FILTER='\(names.joined(separator: "|"))'"
-        // Even the default profile `lab` is named if there are others, because `drillctl use` can change the default.
+        // Leave out `PROFILE=` only if `lab` is the only profile. Otherwise `drillctl use` may have chosen another one.
         let isLabTheOnlyProfile = Set(configuration.standIns.keys) == ["lab"]
         if !isLabTheOnlyProfile { command += " PROFILE=\(profile)" }
         if needsBadNight { command += " BAD_NIGHT=1" }
@@ -110,7 +111,7 @@ enum NextSteps {
 
     /// Returns the command that runs a drill's missing controls, which are runs with an empty runbook section.
     private static func controlCommand(for drill: RequiredDrill) -> String {
-        // Without `--new`, the command could reuse an earlier control that does not count.
+        // `--new` forces a new run. Otherwise the command could reuse an old result that the gate has rejected.
         var line =
             "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"
         let casesThatCanHaveControl = drill.cases.filter { !$0.isVariant }
@@ -131,14 +132,14 @@ enum NextSteps {
 }
 
 extension Decision {
-    /// Returns the required drills and checks that have a case which one of these actions would help.
+    /// Returns the required drills and checks in which at least one case needs one of these remedies.
     fileprivate func drills(needing remedies: Set<Obstacle.Remedy>) -> [RequiredDrill] {
         drills.filter { !$0.cases(needing: remedies).isEmpty }
     }
 }
 
 extension RequiredDrill {
-    /// Returns the cases that have an obstacle which one of these actions would remove.
+    /// Returns the cases that need at least one of these remedies.
     fileprivate func cases(needing remedies: Set<Obstacle.Remedy>) -> [Case] {
         cases.filter { $0.needs(anyOf: remedies) }
     }

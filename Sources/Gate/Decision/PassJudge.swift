@@ -27,6 +27,7 @@ struct PassJudge {
             messages.append("\(run): its fault was never confirmed")
         }
         if let problem = verdict.isolationProblem { messages.append("\(run): \(problem)") }
+        // `drift` lists the lab's components that differ from their description in `parity.yml`.
         if !verdict.drift.isEmpty {
             messages.append("\(run): not as declared: \(verdict.drift.joined(separator: ", "))")
         }
@@ -56,9 +57,9 @@ struct PassJudge {
         -> [Obstacle]
     {
         let reported = Set(verdict.substitutions.map(\.component))
-        let relevant = configuration.components(of: profile).filter { part in
-            let differsFromProduction = part.kind != .same
-            let mattersForClasses = part.changeClasses.contains(where: classes.contains)
+        let relevant = configuration.components(of: profile).filter { entry in
+            let differsFromProduction = entry.kind != .same
+            let mattersForClasses = entry.changeClasses.contains(where: classes.contains)
             return differsFromProduction && mattersForClasses
         }
         let unreported = relevant.map(\.component).filter { !reported.contains($0) }
@@ -73,13 +74,13 @@ struct PassJudge {
     {
         var messages: [String] = []
         for substitution in verdict.substitutions {
-            guard let part = parityEntry(for: substitution.component, in: profile) else {
+            guard let entry = parityEntry(for: substitution.component, in: profile) else {
                 messages.append("\(substitution.summary), which parity.yml does not declare")
                 continue
             }
-            let affectedClasses = classes.intersection(part.changeClasses).sorted()
+            let affectedClasses = classes.intersection(entry.changeClasses).sorted()
             messages += affectedClasses.compactMap { changeClass in
-                problem(with: substitution, as: part, of: verdict, for: changeClass)
+                problem(with: substitution, as: entry, of: verdict, for: changeClass)
             }
         }
         return messages.map { Obstacle(message: $0, remedy: .realComponentOrGrant) }
@@ -93,15 +94,17 @@ struct PassJudge {
 
     /// Explains why a stand-in is not allowed for a change class; nil if it is allowed.
     ///
-    /// The stand-in must be able to represent the fault, and needs an unexpired grant in the policy.
+    /// There are two conditions. First, `parity.yml` must not list the fault under `cannotRepresent`, which names the
+    /// faults that need the real component. Second, the policy must allow the stand-in in an unexpired entry of
+    /// `grants`.
     ///
-    /// - Parameter part: The replaced component's entry in `parity.yml`.
+    /// - Parameter entry: The replaced component's entry in `parity.yml`.
     private func problem(
-        with substitution: Substitution, as part: ParityManifest.Component, of verdict: ProvenVerdict,
+        with substitution: Substitution, as entry: ParityManifest.Component, of verdict: ProvenVerdict,
         for changeClass: ChangeClass
     ) -> String? {
         let fault = verdict.faultKind ?? "?"
-        let cannotRepresentFault = part.cannotRepresent.contains { pattern in Glob.matches(pattern, fault) }
+        let cannotRepresentFault = entry.cannotRepresent.contains { pattern in Glob.matches(pattern, fault) }
         if cannotRepresentFault {
             return "\(substitution.summary), and cannot represent \"\(fault)\" for class \(changeClass)"
         }
@@ -127,11 +130,11 @@ struct PassJudge {
         return [Obstacle(message: message, remedy: .realComponentOrGrant)]
     }
 
-    /// Whether the policy's grants allow an outside host for all these classes.
+    /// Whether the policy's list `grants` allows the lab to reach a host outside the sandbox, for all these classes.
     private func isGranted(_ host: String, for classes: Set<ChangeClass>) -> Bool {
         let grants = configuration.policy.grants.filter { $0.hosts.contains(host) && $0.isValid(at: now) }
         let grantedClasses = grants.flatMap(\.classes)
-        // Even if `classes` is empty, the host needs a grant.
+        // An empty `classes` is a subset of anything, so also check that the policy allows the host at all.
         return !grantedClasses.isEmpty && classes.isSubset(of: grantedClasses)
     }
 }

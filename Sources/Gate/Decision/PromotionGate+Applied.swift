@@ -5,15 +5,16 @@ import Runbooks
 
 /// Uses the results of `Apply` to find which other runs and approvals a change needs.
 extension PromotionGate {
-    /// Judges each required case of `Apply`.
+    /// Judges each required case of `Apply`, which is each way in which the change must be applied.
     ///
-    /// The plain case (no `--after`, no bad night) is always required, and comes first.
+    /// The first case is always the plain one: an ordinary `drillctl apply`. Other cases apply the change to data that
+    /// a drill has restored (`--after DRILL`), or in a bad-night variant.
     func casesOfApply(in profile: String, judgedBy judgeCase: (ChangeCase) -> RequiredDrill.Case)
         -> [RequiredDrill.Case]
     {
         let plain = judgeCase(.plain)
         let harmfulRuns = harmfulRunsOnRestoredData(in: profile)
-        // The policy can require more cases. A case that has failed or lost data before is required too.
+        // Add the cases that the policy requires, and the cases that failed or lost data in an earlier run.
         let otherCases = casesRequiredByPolicy(after: plain) + harmfulRuns.map(\.changeCase)
         var cases = [plain]
         for changeCase in otherCases.distinct {
@@ -53,9 +54,10 @@ extension PromotionGate {
         return required
     }
 
-    /// Returns the runs of `apply --after` on this base that failed or lost data.
+    /// Returns the earlier runs that applied a change to restored data (`apply --after`), and failed or lost data.
     ///
-    /// Runs of other changes count too. They may have tested an earlier version of this change, with the same bug.
+    /// A run counts if it started from the same base as this change, even if it applied different edits. Those edits
+    /// may be an earlier version of this change, with the same bug.
     private func harmfulRunsOnRestoredData(in profile: String) -> [ProvenVerdict] {
         guard let base = profiles[profile]?.base else { return [] }
         var runs = verdicts.filter { verdict in
@@ -76,7 +78,7 @@ extension PromotionGate {
         guard let verdict = drillCase.countedVerdict, let change = verdict.change else { return drillCase }
         var result = drillCase
         result.toApprove = Self.allowedLosses(in: change, afterDrill: drillCase.changeCase.afterDrill)
-        // All cases apply the same files, so only the plain case (no `--after`, no bad night) reports on those files.
+        // Every case applies the same files. To report each file only once, look only at the ordinary `apply`.
         if drillCase.changeCase == .plain {
             let gaps = unappliedFilesAndLeftoverJobs(of: verdict, in: profile)
             result.toApprove += gaps.toApprove
@@ -93,20 +95,25 @@ extension PromotionGate {
     ///
     /// - Parameter afterDrill: The drill given to `--after`; nil without that option.
     private static func allowedLosses(in change: Verdict.ChangeReport, afterDrill: String?) -> [String] {
-        // The text names the drill, so that an approval for sample data does not cover a real backup.
+        // A person approves this exact text. `--after DRILL` may use a real backup, so the text includes the drill.
+        // Then approving a loss of sample data does not also approve a loss of real data.
         let suffix = afterDrill.map { " after \($0)" } ?? ""
         return change.mayDiffer.sorted().map { "`\($0)` may be lost or changed\(suffix)" }
     }
 
-    /// Lists two problems of an `Apply` run: files that had no effect in the lab, and leftover scheduled jobs.
+    /// Sorts two kinds of problem of an `Apply` run into those that need approval and those that are only warnings.
+    ///
+    /// The problems are changed files that had no effect in the lab, and scheduled jobs that still run although the
+    /// change has deleted their playbook task.
     private func unappliedFilesAndLeftoverJobs(of verdict: ProvenVerdict, in profile: String) -> (
         toApprove: [String], warnings: [String]
     ) {
         let files = (verdict.change?.unappliedFiles ?? []).map { "\($0) could not be applied" }
         let jobs = leftoverJobs(after: verdict)
-        let hasMilderRules = configuration.profiles[profile]?.version?.judgesChangesBySurvey == false
-        guard hasMilderRules else { return (toApprove: files + jobs, warnings: []) }
-        // Below `schema: 4`, jobs are only warnings, and files need approval only if none took effect.
+        let hasOldSchema = configuration.profiles[profile]?.version?.judgesChangesBySurvey == false
+        guard hasOldSchema else { return (toApprove: files + jobs, warnings: []) }
+        // A manifest with `schema: 3` or lower has milder rules. Leftover jobs are only warnings. The files need
+        // approval only if the entire change had no effect in the lab.
         let noFileTookEffect = verdict.cause == .notApplied
         return (toApprove: noFileTookEffect ? files : [], warnings: jobs)
     }
@@ -140,7 +147,10 @@ extension PromotionGate {
         }
     }
 
-    /// Suggests `realBackupsMustPass` if the change touches data, but is not tried on that data's real backup.
+    /// Returns hints that suggest the policy setting `realBackupsMustPass`.
+    ///
+    /// A hint is given if the change touches data that a drill restores from a real backup of production, but the gate
+    /// does not require `Apply` on that restored data.
     func untriedRealBackups(in checks: [RequiredDrill]) -> [String] {
         var notes: [String] = []
         for check in checks {
@@ -195,9 +205,9 @@ extension PromotionGate {
     }
 
     /// Returns the change classes that only this check covers in its profile.
-    private func classesCoveredOnly(by check: RequiredDrill, among checks: [RequiredDrill]) -> Set<
-        ChangeClass
-    > {
+    private func classesCoveredOnly(
+        by check: RequiredDrill, among checks: [RequiredDrill]
+    ) -> Set<ChangeClass> {
         let otherChecks = checks.filter { $0.profile == check.profile && $0.drill != check.drill }
         let drillRows = configuration.map.rows.filter { $0.profile == check.profile }
         let coveredElsewhere = otherChecks.flatMap(\.classes) + drillRows.flatMap(\.changeClasses)
@@ -206,8 +216,8 @@ extension PromotionGate {
 
     /// Returns the paths of the changed files that had no effect in the lab of a check.
     ///
-    /// A verdict may name a file relative to the profile's root folder, but the diff names it relative to the project.
-    /// So each path is returned twice: without that folder, and with it.
+    /// Each file is returned in two forms, such as `site.yml` and `drills/prod/site.yml`. The verdict may use the short
+    /// form, but the caller compares with git's diff, which uses the long form.
     private func unappliedPaths(of check: RequiredDrill) -> [String] {
         let files = check.countedVerdict?.change?.unappliedFiles ?? []
         guard let materials = configuration.profiles[check.profile]?.materials else { return files }
@@ -221,14 +231,14 @@ extension RequiredDrill {
         profile == row.profile && drill == row.drill && section == row.section
     }
 
-    /// The verdict that counts for the plain case (no `--after`, no bad night); nil if none counts.
+    /// The accepted verdict of this check's first case, which for `Apply` is the ordinary run; nil if there is none.
     ///
-    /// A missing approval is ignored here.
+    /// A verdict that only waits for a person's approval is returned too.
     fileprivate var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
 }
 
 extension RequiredDrill.Case {
-    /// The case's verdict of `Apply` or `Plan`; nil if there is any obstacle other than a missing approval.
+    /// The case's verdict of `Apply` or `Plan`, if the gate accepts it or it only waits for a person's approval.
     fileprivate var countedVerdict: ProvenVerdict? {
         obstacles.allSatisfy { $0.remedy == .approval } ? applied : nil
     }
@@ -236,5 +246,7 @@ extension RequiredDrill.Case {
 
 extension Verdict.ChangeReport {
     /// The changed files that will reach production, but that had no effect in the lab.
+    ///
+    /// An entry without a `reason` is a file that only people or drills read. Production does not get that file.
     fileprivate var unappliedFiles: [String] { notApplied.filter { $0.reason != nil }.map(\.path) }
 }

@@ -14,7 +14,7 @@ struct PromotionGate: Sendable {
     let verdicts: [ProvenVerdict]
     /// The errors from verifying the evidence; if there is any, the gate refuses every change that needs evidence.
     var evidenceProblems: [String] = []
-    /// One message for each section without a drill; only edited runbooks are searched.
+    /// One message for each runbook section that has no drill, in the runbooks that the change edits.
     var undrilledSections: [String] = []
     /// Whether evidence counts only if a trusted key signed it.
     let requiresSignature: Bool
@@ -30,7 +30,7 @@ struct PromotionGate: Sendable {
     let now: Date
     /// Returns the digests of a drill's inputs (``Material``) after the change.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
-    /// The digests that verdicts of `Apply` and of the fidelity gates must match, by the profile's name.
+    /// The digests of each profile's files, by the profile's name; verdicts of checks such as `Apply` must match them.
     var profiles: [String: ProfileDigests] = [:]
     /// Looks for each case's control; nil unless the policy requires controls.
     var controls: ControlJudge?
@@ -114,7 +114,9 @@ struct PromotionGate: Sendable {
         configuration.map.rows.filter { $0.changeClasses.contains(changeClass) }
     }
 
-    /// Whether a change class concerns all profiles: a changed file of that class is shared by all, or `--class` names it.
+    /// Whether a change class concerns all profiles.
+    ///
+    /// It does if all profiles share a changed file of that class, or if the user has named the class with `--class`.
     private func concernsAllProfiles(_ changeClass: ChangeClass, in classification: Classification) -> Bool {
         classification.sharedFileTouches(changeClass) || asked.contains(changeClass)
     }
@@ -141,18 +143,20 @@ struct PromotionGate: Sendable {
     {
         var reasons: [String] = []
         for profile in classification.profiles(touching: changeClass).sorted() {
-            for part in configuration.components(of: profile) where part.changeClasses.contains(changeClass) {
-                let standInCanShowNoFault = part.cannotRepresent.contains("*")
-                guard standInCanShowNoFault else { continue }
+            let components = configuration.components(of: profile)
+            for entry in components where entry.changeClasses.contains(changeClass) {
+                // In `parity.yml`, `cannotRepresent: ["*"]` says that no fault can be tested with a stand-in.
+                let needsRealComponent = entry.cannotRepresent.contains("*")
+                guard needsRealComponent else { continue }
                 reasons.append(
-                    "class \(changeClass) needs the real \(part.component), which profile \(profile) does not have"
+                    "class \(changeClass) needs the real \(entry.component), which profile \(profile) does not have"
                 )
             }
         }
         return reasons
     }
 
-    /// Finds and judges the checks that the policy requires for the classes: `Apply` and the fidelity gates.
+    /// Finds and judges the checks, such as `Apply` or `Parity`, that the policy requires for these change classes.
     private func requiredChecks(for classes: [ChangeClass], in classification: Classification)
         -> [RequiredDrill]
     {
@@ -177,13 +181,14 @@ struct PromotionGate: Sendable {
         guard listedChecks.contains(check) else { return false }
         let profileOwnsChangedFile = classification.profiles(touching: changeClass).contains(profile)
         if profileOwnsChangedFile { return true }
-        // If a class has no drill, its fidelity gates must also pass when a shared file changes or `--class` names it.
-        let isFidelityGate = check != Verdict.applySuite
+        // The profile owns no changed file of this class, so `Apply` is not required.
+        // Another check, such as `Parity`, is required if the class concerns all profiles and no drill covers it.
+        if check == Verdict.applySuite { return false }
         let hasDrill = !rows(covering: changeClass).isEmpty
-        return isFidelityGate && !hasDrill && concernsAllProfiles(changeClass, in: classification)
+        return !hasDrill && concernsAllProfiles(changeClass, in: classification)
     }
 
-    /// Judges each case of `Apply`, or the one case of a fidelity gate.
+    /// Judges the cases of a check; `Apply` can have several cases, and every other check has exactly one.
     private func state(ofCheck check: String, in profile: String, for classes: [ChangeClass]) -> RequiredDrill
     {
         let digests = profiles[profile] ?? ProfileDigests()
@@ -216,9 +221,9 @@ struct PromotionGate: Sendable {
     }
 
     /// Returns the map's rows for the drills that a change class requires.
-    private func requiredRows(for changeClass: ChangeClass, in classification: Classification) -> [RecoveryMap
-        .Row]
-    {
+    private func requiredRows(
+        for changeClass: ChangeClass, in classification: Classification
+    ) -> [RecoveryMap.Row] {
         let changedProfiles = classification.profiles(touching: changeClass)
         let rowsByDrill = Dictionary(grouping: rows(covering: changeClass), by: \.drill)
         let classConcernsAllProfiles = concernsAllProfiles(changeClass, in: classification)
@@ -229,7 +234,7 @@ struct PromotionGate: Sendable {
                 // The drill must pass in each changed profile that has it.
                 required += rowsOfChangedProfiles
             } else if classConcernsAllProfiles {
-                // A shared file has changed, or `--class` names the class. A pass in one profile is enough.
+                // The class concerns no particular profile, so the drill needs to pass in only one of them.
                 required += rowsOfBestProfile(among: rowsOfDrill, for: changeClass)
             }
         }

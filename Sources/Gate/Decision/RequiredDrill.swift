@@ -4,7 +4,7 @@ import Runbooks
 
 /// A drill or a check that a change requires, with the state of each of its cases.
 ///
-/// A check is `Apply` or a fidelity gate.
+/// Examples of checks are `Apply`, which applies the change, and `Parity`, which compares the lab with production.
 struct RequiredDrill: Sendable {
     /// The state of one case.
     struct Case: Sendable {
@@ -19,7 +19,7 @@ struct RequiredDrill: Sendable {
         var earlierFailures: String?
         /// The problems that the accepted run noticed, but that did not change its result.
         var warnings: [String] = []
-        /// How `Apply` runs in this case: with or without `--after`, and with or without a bad night.
+        /// How `Apply` runs in this case: in the ordinary way, on data that a drill has restored, or as a bad night.
         var changeCase = ChangeCase.plain
         /// The results that a person must approve before the verdict counts, such as a loss that `--may-differ` allowed.
         var toApprove: [String] = []
@@ -36,14 +36,14 @@ struct RequiredDrill: Sendable {
 
     let profile: String
     let drill: String
-    /// The runbook's section; nil for `Apply` and the fidelity gates.
+    /// The runbook's section; nil for a check such as `Apply`, which follows no section.
     let section: String?
     /// The change classes that require this drill.
     let classes: [ChangeClass]
     var cases: [Case]
-    /// The data that the change touches and this drill restores.
+    /// The data, such as a database, that the change touches and that this drill restores.
     ///
-    /// It is empty if a change class already requires the drill.
+    /// The list says why the drill is required. It is empty if a change class already requires the drill.
     var touchedData: [String] = []
 
     /// Whether this is the check `Apply`.

@@ -6,7 +6,7 @@ import Foundation
 struct EvidenceSource {
     /// The local evidence folders: the folder that the user named, or else the folder of each worktree.
     let folders: [EvidenceStore]
-    /// Temporary folders with evidence from the evidence branch; a commit is copied only if it adds new records.
+    /// Temporary folders, each with the evidence of one commit of the git branch `drill-evidence`.
     private(set) var copies: [EvidenceStore] = []
     private let temporaryFolder = FileManager.default.temporaryDirectory.appending(
         path: "drill-evidence-\(UUID().uuidString)")
@@ -15,8 +15,8 @@ struct EvidenceSource {
 
     /// Finds the evidence; the caller must call ``close()`` afterwards.
     ///
-    /// - Parameter prefersBranch: Whether to read only the branch, as CI does. This has no effect if the branch does
-    ///   not exist, or if the user has named a folder.
+    /// - Parameter prefersBranch: Whether to ignore the local folders and read only the evidence branch, as CI does.
+    ///   This has no effect if the branch does not exist, or if the user has named a folder.
     static func open(
         named path: String?, in project: String, branch: EvidenceBranch, trusting keys: Set<PublicKey>,
         prefersBranch: Bool
@@ -63,15 +63,17 @@ struct EvidenceSource {
         EvidenceStore.standard(in: worktree, environment: [:])
     }
 
-    /// Copies the branch's signed commits into temporary folders, skipping those without new records.
+    /// Copies each signed commit of the evidence branch into a temporary folder, unless its records are already known.
     private mutating func copyMissingEvidence(from branch: EvidenceBranch, trusting keys: Set<PublicKey>)
         throws
     {
         var knownHashes = Set(folders.flatMap(\.allRecordHashes))
-        // A seal describes one signed commit. The largest commit often contains all the others, so it comes first.
+        // Each seal is the signed summary of one commit. Start with the commit that has the most records. It often
+        // includes the records of the other commits, which then need no copy.
         let largestFirst = branch.seals(by: keys).sorted { $0.entries > $1.entries }
         for seal in largestFirst {
-            // The heads are the commit's newest records. Records form a chain, so if the heads are known, all are.
+            // `heads` are the commit's newest records. Each record has the hash of the one before it. So a folder that
+            // has the newest records also has all the older ones.
             let hasNewRecords = seal.heads.contains { !knownHashes.contains($0.hash) }
             guard hasNewRecords else { continue }
             let copy = EvidenceStore(root: temporaryFolder.appending(path: seal.tree))

@@ -36,7 +36,9 @@ struct LabRepositories {
 
     var isProjectChanged: Bool { project.repository.path == changed.repository.path }
 
-    /// Finds the repository around a folder, and that repository's project.
+    /// Finds the repository that contains a folder, and the repository that has the profiles (the project).
+    ///
+    /// The two are often the same repository.
     ///
     /// - Parameter revision: The base of the change; nil for the repository's default branch.
     static func find(around folder: String, base revision: String?) throws -> LabRepositories {
@@ -63,7 +65,7 @@ struct LabRepositories {
         }
         let baseHasRules = try repository.text(GateConfiguration.rulesFile, at: changed.base) != nil
         if baseHasRules { return changed }
-        // A change must not choose the project whose rules judge it.
+        // The link says which repository has the gate's rules. If a change could add it, it could pick weaker rules.
         let changeAddsLink = try repository.text(ProjectLink.file, at: changed.head) != nil
         if changeAddsLink {
             throw GateError(
@@ -122,19 +124,19 @@ struct LabRepositories {
         let files = try project.repository.files(at: commit).filter { $0.path.hasPrefix(folder) }
         return files.map { file in
             let path = String(file.path.dropFirst(folder.count))
-            // Git lists a submodule as one file. A drill sees a folder on the disk, so the path gets a final slash.
+            // Git lists a submodule like a file, but on disk it is a folder. A final slash marks it as a folder.
             let isSubmodule = file.mode == "160000"
             return isSubmodule ? path + "/" : path
         }
     }
 
-    /// Opens a repository at its base; `written` is its path, relative to `folder`.
+    /// Opens a repository at its base; `relativePath` leads from `folder` to the repository.
     ///
     /// For the changed repository or one of its worktrees, this returns `changed`.
-    private static func member(at written: String, from folder: String, beside changed: Member) throws
+    private static func member(at relativePath: String, from folder: String, beside changed: Member) throws
         -> Member
     {
-        let top = try locateRepository(at: written, from: folder, beside: changed)
+        let top = try locateRepository(at: relativePath, from: folder, beside: changed)
         let repository = try Repository(around: top)
         let sharesGitFolderWithChange =
             Git(in: top).commonFolder == Git(in: changed.repository.path).commonFolder
@@ -143,11 +145,11 @@ struct LabRepositories {
         return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)
     }
 
-    /// Returns the top folder of a repository; `written` is its path, relative to `folder`.
-    private static func locateRepository(at written: String, from folder: String, beside changed: Member)
+    /// Returns the top folder of a repository; `relativePath` leads from `folder` to the repository.
+    private static func locateRepository(at relativePath: String, from folder: String, beside changed: Member)
         throws -> String
     {
-        let path = SeededClone.repository(written, from: folder)
+        let path = SeededClone.repository(relativePath, from: folder)
         let name = URL(filePath: path).lastPathComponent
         // CI clones repositories side by side, so also look next to the changed repository.
         let sibling = SeededClone.folder("../\(name)", from: changed.repository.path)
@@ -155,6 +157,6 @@ struct LabRepositories {
             return candidate
         }
         let places = path == sibling ? path : "\(path) or \(sibling)"
-        throw GateError("the lab's repository `\(written)` is not at \(places); clone it there")
+        throw GateError("the lab's repository `\(relativePath)` is not at \(places); clone it there")
     }
 }

@@ -12,7 +12,9 @@ enum Material: String, CaseIterable {
     case runbookFiles
     /// The drill's row in the map, without the columns that `drillctl map update` writes.
     case mapRow
-    /// The playbooks and other files that configure the machines; if the profile has a manifest, all the profile's files.
+    /// The playbooks and other files that configure the machines.
+    ///
+    /// For a profile with a manifest, this includes all files of the profile.
     case plays
     /// Which of the profile's files are executable; a digest of the files' contents does not show that.
     case modes
@@ -27,14 +29,14 @@ enum Material: String, CaseIterable {
     /// The code that runs the drills: drillctl's sources, or in a user's repository the version of drillctl.
     case harness
 
-    /// The group of files from which this digest is computed.
+    /// The same material as a `ProfileMaterials.Part`, which is a group of files that has one digest for a whole run.
     ///
-    /// It is nil except for ``modes``, ``image``, ``drill`` and ``harness``.
+    /// Only ``modes``, ``image``, ``drill`` and ``harness`` are such groups. For the other materials, this is nil.
     var part: ProfileMaterials.Part? { .init(rawValue: rawValue) }
 
-    /// Converts a dictionary's keys from names to materials: `"image"` becomes ``image``.
+    /// Converts the keys of a table of digests from names to materials: `"image"` becomes ``image``.
     ///
-    /// Materials without a ``part`` are left out.
+    /// Only the names `modes`, `image`, `drill` and `harness` are converted. Other entries are dropped.
     static func digests(ofParts partDigests: [String: String]) -> [Material: String] {
         var digests: [Material: String] = [:]
         for material in allCases {
@@ -70,6 +72,7 @@ enum Material: String, CaseIterable {
         case .plays: profile.contains(path)
         case .parity: path == "\(profile.folder)/parity.yml"
         default:
+            // `part` is the material's group of files, such as the files from which the image is built.
             if let part { profile.contains(path, in: part) } else { false }
         }
     }
@@ -98,12 +101,12 @@ extension ProfileMaterials {
     /// - Parameter read: Returns the text of a file in that revision; nil if there is none.
     init(profile: String, reading read: (String) -> String?) {
         guard let text = read("drills/\(profile)/\(Self.manifest)") else {
-            // A user's profile is in `drills/`, so this is a built-in profile.
+            // There is no manifest in `drills/`, where users keep their profiles. So this is a built-in profile.
             self.init(profile: profile, hasManifest: read("Fixtures/\(profile)/\(Self.manifest)") != nil)
             return
         }
         let root = try? YAMLNode(parsing: text, file: Self.manifest).anyMapping()["root"]?.string()
-        // Seen from `drills/NAME/`, the path `../..` is the repository's top folder.
+        // The manifest is in `drills/NAME/`. So `root: ../..` means that the profile covers the entire repository.
         self.init(named: profile, coversRepository: root == "../..")
     }
 }

@@ -30,7 +30,9 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultKind: String?
     /// Whether the fault was confirmed by a check that is independent of the code that injected it.
     var faultConfirmed = false
-    /// How many damaged items `mayDiffer` excused from being restored, such as `1 of 6`; nil if it excused none.
+    /// How many of the damaged items were allowed to stay different, such as `1 of 6`; nil if there are none.
+    ///
+    /// A case allows that by listing the items under `mayDiffer` in the manifest.
     var declared: String?
     /// The effects of an applied change.
     var change: Verdict.ChangeReport?
@@ -68,7 +70,7 @@ struct ProvenVerdict: Sendable, Equatable {
     /// How long the case took; nil if it was interrupted.
     var seconds: Double?
 
-    /// Whether the verdict comes from a drill, rather than from `Apply` or a fidelity gate.
+    /// Whether the verdict comes from a drill, rather than from a check such as `Apply` or `Parity`.
     var isOfDrill: Bool { kind == nil }
 
     /// Whether the run used a clean working tree, and has a trusted signature if that is required.

@@ -5,9 +5,10 @@ import Runbooks
 
 /// Computes the digests of a drill's inputs (``Material``) at a commit, to compare them with those in verdicts.
 extension Repository {
-    /// Computes the digests `modes`, `image`, `drill` and `harness` from git's list of files, without reading any file.
+    /// Computes those digests of a drill's inputs that need only git's list of files, and not the files' contents.
     ///
-    /// ``subjects(at:profile:)`` computes the digests that need file contents.
+    /// They are ``Material/modes``, ``Material/image``, ``Material/drill`` and ``Material/harness``.
+    /// ``subjects(at:profile:)`` computes the digests that need the contents.
     func materials(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let partDigests = profile(name, at: commit).digests(ofCommit: try files(at: commit))
         return Material.digests(ofParts: partDigests)
@@ -51,7 +52,8 @@ extension Repository {
         let digestsByPath = try digests(at: commit) { path in
             path.lies(in: pathsInProject) && !path.contains("/__pycache__/")
         }
-        // The path `docs/bin/restore` without the runbook's entry `bin/restore` leaves the runbook's folder, `docs/`.
+        // Find the runbook's folder from its first file, whose path is known in two forms. For example,
+        // `docs/bin/restore` (from the project) minus `bin/restore` (from the runbook) gives `docs/`.
         let runbookFolder = pathsInProject[0].dropLast(runbook.files[0].count)
         // A drill computes this digest with paths relative to the runbook's folder, so the gate must do the same.
         let digestsByRelativePath = digestsByPath.map { path, digest in
@@ -75,6 +77,7 @@ extension Repository {
     ///
     /// A drill leaves those two kinds out of its digests, so the gate must do the same.
     func regularFiles(at commit: String) throws(GateError) -> [Git.File] {
+        // Git gives a regular file the mode 100644, or 100755 if it is executable.
         try files(at: commit).filter { $0.mode.hasPrefix("100") }
     }
 

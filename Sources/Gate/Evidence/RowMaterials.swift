@@ -28,7 +28,7 @@ struct RowMaterials: Sendable {
     func materials(of row: RecoveryMap.Row) -> [Material: String] {
         var materials = profileMaterials[row.profile] ?? [:]
         materials[.section] = sectionDigest(of: row, in: runbooks)
-        // `row` may be from the map before the change. A verdict must match the row at this commit, so look it up again.
+        // The change may have edited the row, and `row` may be the old version. So use the row from this commit's map.
         let rowAtCommit = try? map?.row(profile: row.profile, drill: row.drill, section: row.section)
         materials[.mapRow] = rowAtCommit?.sha256
         return materials

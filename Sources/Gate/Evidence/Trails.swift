@@ -17,7 +17,7 @@ struct Trails {
                 cases = trail.cases
                 problems = trail.problems.map(\.description)
             } catch let error as EvidenceError where error.code == .noTrail {
-                // A folder without evidence is normal, unless `head` names a record that must be there.
+                // An empty folder is normal. It is an error only if the caller expects the record `head` in it.
                 if head != nil { problems = [Trails.noEvidence] }
             } catch {
                 throw GateError("the evidence cannot be read: \(error)")
@@ -69,15 +69,16 @@ struct Trails {
         var problems: [String] = []
         var damageTimes: [Timestamp] = []
         for (store, cases) in trails {
-            // Each run of drills records the hash of the newest control, so verification notices a removed control.
-            let newestRun = newestBelievableRun(among: cases)
+            // A run of drills records the hash of the newest control (`mutationsHead`). If that control was deleted
+            // later, verifying the controls' folder (`mutations`) reports an error.
+            let newestRun = newestTrustedRun(among: cases)
             let trail = try Trail(store.mutations, trusting: keys, against: newestRun?.mutationsHead)
             let isFromBranch = source.isCopy(store)
             if trail.problems.isEmpty {
                 chains.append(trail.cases)
             } else if isFromBranch, let newestRun {
-                // The evidence branch cannot be repaired, so an error would block the gate forever.
-                // Instead, ignore all controls up to this run.
+                // The damaged records are in git history, where nobody can fix them. An error would block the gate
+                // forever. So report none, but ignore all controls that are older than this run.
                 damageTimes.append(newestRun.started)
             } else {
                 problems += trail.problems.map { source.messagePrefix(for: store) + $0 }
@@ -86,14 +87,17 @@ struct Trails {
         return (Self.controls(in: chains, startedAfter: damageTimes.max()), problems)
     }
 
-    /// Returns the run of the newest case; if the project has trusted keys, only cases that one of them signed count.
-    private func newestBelievableRun(among cases: [TrailCase]) -> RunRecord? {
+    /// Returns the run of the newest case that a trusted key has signed.
+    ///
+    /// If the project has no trusted keys, unsigned cases count too.
+    private func newestTrustedRun(among cases: [TrailCase]) -> RunRecord? {
         cases.last { keys.isEmpty || $0.isTrusted }?.run
     }
 
     /// Picks the controls (cases with an empty section) from the cases of several evidence folders, the oldest first.
     ///
-    /// - Parameter lastDamage: If set, controls up to this time are left out, because their records may be damaged.
+    /// - Parameter lastDamage: The time up to which the records of controls may be damaged; nil if none are damaged.
+    ///   Only controls that started later are returned.
     private static func controls(in chains: [[TrailCase]], startedAfter lastDamage: Timestamp?) -> [TrailCase]
     {
         let controls = merged(chains).filter { $0.verdict.mutation == Verdict.emptySection }
@@ -136,8 +140,8 @@ struct Trails {
 
     /// Removes the cases that appear twice because an evidence folder was copied.
     ///
-    /// A copy that was made while a case ran shows that case as interrupted. It is dropped if the finished case is there
-    /// too.
+    /// If the folder was copied while a case was running, the copy shows that case as interrupted. The original shows
+    /// it as finished. Only the finished case is kept.
     private static func withoutDuplicates(_ cases: [TrailCase]) -> [TrailCase] {
         let finishedIDs = Set(cases.filter { !$0.isCutOff }.map(identity))
         var seen: Set<String> = []
@@ -159,9 +163,10 @@ struct Trails {
 }
 
 extension EvidenceSource {
+    /// Whether an evidence folder is a temporary copy of a commit of the evidence branch.
     fileprivate func isCopy(_ store: EvidenceStore) -> Bool { copies.contains { $0.root == store.root } }
 
-    /// Returns the text that says in a message which evidence folder is meant; empty for the main folder.
+    /// Returns the start of an error message, which names the evidence folder; empty for the main folder.
     fileprivate func messagePrefix(for store: EvidenceStore) -> String {
         guard store.root != folders.first?.root else { return "" }
         return isCopy(store) ? "branch \(EvidenceBranch.name): " : "\(store.root.path): "

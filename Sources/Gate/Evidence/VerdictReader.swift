@@ -26,7 +26,8 @@ struct VerdictReader {
         proven.clones = recorded?.clones ?? [:]
         proven.materials = materials(of: trailCase, readAs: proven)
         if let base = trailCase.verdict.base {
-            // If CI lacks the base's commit, use the digest that the run has recorded.
+            // Compute the base lab's digest from git. If the commit is not available, use the digest that the run
+            // saved.
             proven.appliedTo = labDigest(at: base, of: proven.profile) ?? recorded?.builtFrom
         }
         return proven
@@ -35,16 +36,16 @@ struct VerdictReader {
     /// Collects the digests of the inputs that a case's run used; nil if they are neither recorded nor available from git.
     ///
     /// - Parameter proven: The same case as a verdict, which supplies its commit, its profile and its clones.
-    private mutating func materials(of trailCase: TrailCase, readAs proven: ProvenVerdict) -> [Material:
-        String]?
-    {
-        let ofRun = trailCase.run?.digests
-        let recorded = ofRun?.parts.map(Material.digests(ofParts:))
+    private mutating func materials(
+        of trailCase: TrailCase, readAs proven: ProvenVerdict
+    ) -> [Material: String]? {
+        let digestsOfRun = trailCase.run?.digests
+        let recorded = digestsOfRun?.parts.map(Material.digests(ofParts:))
         // An old run recorded no digests, so they are computed from its commit.
         guard var materials = recorded ?? materialsInGit(at: proven.commit, of: proven.profile) else {
             return nil
         }
-        materials[.runbookFiles] = ofRun?.runbookFiles
+        materials[.runbookFiles] = digestsOfRun?.runbookFiles
         materials[.clones] = Material.digestOfClones(proven.clones)
         addDigests(storedWith: trailCase, to: &materials)
         return materials
@@ -60,7 +61,8 @@ struct VerdictReader {
         if let section = materials[.section], let digestInGit = sectionDigestsByCRLFDigest[section] {
             materials[.section] = digestInGit
         }
-        // `harness` is the digest of drillctl's sources. A user's repository lacks them, so use the digest of the program.
+        // `harness` identifies the drillctl that ran the case, normally by its source files. A user's repository does
+        // not contain those files. In that case, use the digest of the program, which the verdict has recorded.
         if materials[.harness] == nil { materials[.harness] = trailCase.statement.digest(of: .harness) }
     }
 
@@ -111,7 +113,8 @@ struct VerdictReader {
         proven.faultKind = verdict.fault?.kind
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
         proven.change = verdict.change
-        // Only a drill needs `declared`. For a change, `verdict.change` already lists what `mayDiffer` allowed.
+        // `declared` counts the damaged items that a drill did not have to restore. A verdict with a `change` report
+        // needs no count, because the report lists the allowed losses.
         if verdict.change == nil { proven.declared = verdict.survey?.declaredShare }
         proven.finished = verdict.finished?.date
         proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)
