@@ -28,16 +28,11 @@ let selfContainedLink = LinkerSetting.unsafeFlags(["-static-stdlib"], .when(plat
 
 /// A library target that imports only the modules named.
 ///
-/// Its files are embedded in the program itself, which is copied about without a folder of resources beside it.
-///
-/// - Parameter python: The programs in `Sources/Python` that it starts, by their folder.
-func module(
-    _ name: String, _ dependencies: [Target.Dependency], embedding files: [String] = [],
-    python: KeyValuePairs<String, [String]> = [:]
-) -> Target {
-    let programs = python.flatMap { folder, names in names.map { "../Python/\(folder)/\($0).py" } }
-    return .target(
-        name: name, dependencies: dependencies, resources: (files + programs).map { .embedInCode($0) },
+/// Its files are embedded in the program itself, which is copied about without a folder of resources beside it. Embed only
+/// small files in this way, because each kilobyte costs the compiler a quarter of a second.
+func module(_ name: String, _ dependencies: [Target.Dependency], embedding files: [String] = []) -> Target {
+    .target(
+        name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) },
         swiftSettings: strict)
 }
 
@@ -87,35 +82,19 @@ let package = Package(
             name: "CPQ", pkgConfig: "libpq", providers: [.apt(["libpq-dev"]), .brew(["libpq"])]),
         .systemLibrary(
             name: "CCrypto", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"]), .brew(["openssl"])]),
+        .plugin(
+            name: "EmbedPython", capability: .buildTool(), path: "Sources/EmbedPython", exclude: ["embed.sh"]),
+        .target(
+            name: "EmbeddedPython", path: "Sources/Python", exclude: ["gitops"], swiftSettings: strict,
+            plugins: ["EmbedPython"]),
         module("Basics", ["CCrypto"]),
         module("StrictYAML", [yams]),
         module(
             "Runbooks", ["Basics", "CCMark", "StrictYAML"],
             embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
         module("Ledger", []),
-        module(
-            "Surveys", ["Basics"],
-            embedding: ["../Python/survey/programs.toml", "../Python/survey/layouts.toml"],
-            python: [
-                "survey": [
-                    "start", "survey", "place", "processes", "configuration", "rows", "system", "firewall",
-                    "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
-                    "lasting", "dumps", "manifests", "folders", "files", "repositories", "rewritten",
-                    "texts", "accounts", "packages", "resident", "layers", "memory", "layouts",
-                    "certificates", "tls", "archiving", "large_tables", "conversions", "copies",
-                    "plain_values",
-                ]
-            ]),
-        module(
-            "Questions", ["Basics", "Surveys"],
-            python: [
-                "components": ["sites"],
-                "questions": [
-                    "access", "asking", "begin", "chains", "clients", "connections", "daemons", "dns",
-                    "insiders", "keys", "logs", "mysql_login", "open_databases", "overview", "postgres_login",
-                    "protocols", "redis_login", "smtp", "vault_roles", "web", "web_sites",
-                ],
-            ]),
+        module("Surveys", ["Basics", "EmbeddedPython"]),
+        module("Questions", ["Basics", "EmbeddedPython", "Surveys"]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),
         module("Judges", ["Evidence", "Ledger", "Questions", "Runbooks", "Surveys"]),
         module("Gate", ["Runbooks", "Evidence", "StrictYAML", "DrillManifest", argumentParser]),
@@ -124,56 +103,42 @@ let package = Package(
             embedding: ["page", "run", "case", "timeline", "transcript", "trend"].map {
                 "Templates/\($0).mustache"
             } + ["Templates/style.css"]),
-        module(
-            "Boundary", ["Basics", "CCurl", subprocess, system],
-            python: ["isolation": ["as_root", "probe"]]),
+        module("Boundary", ["Basics", "CCurl", "EmbeddedPython", subprocess, system]),
         module("Machines", ["Boundary", "CCrypto", subprocess]),
         module(
-            "ContainerProvider", ["Boundary", "Machines"],
+            "ContainerProvider", ["Boundary", "EmbeddedPython", "Machines"],
             embedding: ["image", "customize", "layer", "mirror", "packages", "user", "server", "offers"].map {
                 "Scripts/\($0).sh"
-            },
-            python: ["machines": ["machine", "enter", "archive"]]),
+            }),
         module(
-            "QEMUProvider", ["Boundary", "Machines", "ContainerProvider"],
-            embedding: ["Scripts/kernel.sh", "Scripts/pack.sh"], python: ["machines": ["zeros"]]),
+            "QEMUProvider", ["Boundary", "EmbeddedPython", "Machines", "ContainerProvider"],
+            embedding: ["Scripts/kernel.sh", "Scripts/pack.sh"]),
         module(
             "Operator", ["Runbooks", "Boundary", "StrictYAML", subprocess, system], embedding: ["driver.sh"]),
         module("DrillManifest", ["Basics", "Runbooks", "StrictYAML"]),
         module(
-            "LabTools", ["Boundary", "DrillManifest", "Machines", "StrictYAML", subprocess],
-            python: ["components": ["install"]]),
+            "LabTools", ["Boundary", "DrillManifest", "EmbeddedPython", "Machines", "StrictYAML", subprocess]),
         module("DrillEngine", engineParts + [subprocess]),
         module(
-            "LabInfrastructure", engineParts + ["DrillEngine", "LabTools", subprocess, yams],
+            "LabInfrastructure",
+            engineParts + ["DrillEngine", "EmbeddedPython", "LabTools", subprocess, yams],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
                 "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh", "Operator/introduce.sh",
-            ],
-            python: ["plays": ["read_plays"], "components": ["postgres_client", "run_ansible"]]),
-        module(
-            "LabComponents", engineParts + ["DrillEngine", "LabInfrastructure"],
-            python: [
-                "components": [
-                    "chain", "disk", "damage", "containers", "jobs", "cron", "timers", "cron_times",
-                ]
             ]),
+        module("LabComponents", engineParts + ["DrillEngine", "EmbeddedPython", "LabInfrastructure"]),
         module(
             "ManifestRuntime",
             engineParts + [
                 "DrillEngine", "LabTools", "LabInfrastructure", "LabComponents", "ContainerProvider",
-                "CCrypto",
+                "CCrypto", "EmbeddedPython",
             ],
-            embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"],
-            python: ["components": ["services", "remake"]]
-        ),
+            embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"]),
         module("DrillComponents", ["LabInfrastructure", "LabComponents", "ManifestRuntime"]),
+        module("JobWatching", engineParts + ["DrillEngine", "EmbeddedPython", "DrillComponents"]),
         module(
-            "JobWatching", engineParts + ["DrillEngine", "DrillComponents"],
-            python: ["components": ["watch_reads"]]),
-        module(
-            "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", "JobWatching", yams],
-            python: ["components": ["sites"]]),
+            "ProjectSetup",
+            engineParts + ["DrillEngine", "EmbeddedPython", "DrillComponents", "JobWatching", yams]),
         module("HostDoctor", ["DrillEngine", "DrillComponents", "ContainerProvider"]),
         module("DrillRunner", engineParts + ["DrillEngine", "DrillComponents"]),
         module(
@@ -286,7 +251,7 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
         var needed = withDependencies(only + "Tests")
         // A sandbox starts these programs, which no module imports.
         if needed.contains("Boundary") { needed.formUnion(withDependencies("ledger-client") + ["keyless"]) }
-        package.targets.removeAll { !needed.contains($0.name) }
+        package.targets.removeAll { !needed.contains($0.name) && $0.type != .plugin }
         package.products.removeAll { !needed.contains($0.name) }
     } else if !["", "0"].contains(only) {
         fatalError(

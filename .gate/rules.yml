@@ -36,6 +36,7 @@ rules:
       - "Sources/DrillManifest/**"
       - "Sources/DrillRunner/**"
       - "Sources/DrillTesting/**"
+      - "Sources/EmbedPython/**"
       - "Sources/JobWatching/**"
       - "Sources/Judges/**"
       - "Sources/Questions/**"

@@ -1,13 +1,15 @@
 import Boundary
+import EmbeddedPython
 import Foundation
 package import Machines
 
 /// The provider's scripts, which are part of this program, written to a folder so that they can be run.
 package struct Scripts: Sendable {
     private static let texts = [
-        "machine.py": PackageResources.machine_py, "enter.py": PackageResources.enter_py,
-        "archive.py": PackageResources.archive_py,
-        "image.sh": PackageResources.image_sh, "customize.sh": PackageResources.customize_sh,
+        "machine.py": Python.Machines.machine, "enter.py": Python.Machines.enter,
+        "archive.py": Python.Machines.archive,
+        "image.sh": String(decoding: PackageResources.image_sh, as: UTF8.self),
+        "customize.sh": String(decoding: PackageResources.customize_sh, as: UTF8.self),
     ]
 
     /// The text of those that decide what is in an image.
@@ -24,7 +26,7 @@ package struct Scripts: Sendable {
     /// Writes them to their folder.
     package func write() throws {
         try HostFiles.makePrivateFolder(folder)
-        for (name, bytes) in Self.texts { try Data(bytes).write(to: URL(filePath: "\(folder)/\(name)")) }
+        for (name, text) in Self.texts { try Data(text.utf8).write(to: URL(filePath: "\(folder)/\(name)")) }
     }
 
     /// The command that runs `machine.py`, which must be started as root over subordinate ids.

@@ -1,3 +1,4 @@
+import EmbeddedPython
 import Foundation
 import Subprocess
 
@@ -36,7 +37,7 @@ enum CondaForge {
             try await run(
                 "python3",
                 ["-m", "pip", "install", "--quiet", "--only-binary=:all:", "--target", library, rattler])
-            try Data(PackageResources.install_py).write(to: URL(filePath: "\(library)/install.py"))
+            try Data(Python.Components.install.utf8).write(to: URL(filePath: "\(library)/install.py"))
             try await run(
                 "python3", ["\(library)/install.py", prefix, place ?? prefix, "\(folder)/root"] + specs)
         }

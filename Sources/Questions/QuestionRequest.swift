@@ -1,3 +1,4 @@
+import EmbeddedPython
 import Foundation
 package import Surveys
 
@@ -53,22 +54,11 @@ package struct QuestionRequest: Encodable, Sendable {
     package init() {}
 
     /// The command that takes ``input()``, and prints a ``Reply`` as JSON.
-    package static let command = ["python3", "-IS", "-c", text(PackageResources.begin_py)]
+    package static let command = ["python3", "-IS", "-c", Python.Questions.begin]
 
     /// The sources of the questions, by the names of their modules.
-    package static let modules = [
-        "access": PackageResources.access_py, "asking": PackageResources.asking_py,
-        "chains": PackageResources.chains_py, "clients": PackageResources.clients_py,
-        "connections": PackageResources.connections_py, "daemons": PackageResources.daemons_py,
-        "dns": PackageResources.dns_py, "insiders": PackageResources.insiders_py,
-        "keys": PackageResources.keys_py, "logs": PackageResources.logs_py,
-        "mysql_login": PackageResources.mysql_login_py, "open_databases": PackageResources.open_databases_py,
-        "overview": PackageResources.overview_py, "postgres_login": PackageResources.postgres_login_py,
-        "protocols": PackageResources.protocols_py, "redis_login": PackageResources.redis_login_py,
-        "sites": PackageResources.sites_py, "smtp": PackageResources.smtp_py,
-        "vault_roles": PackageResources.vault_roles_py, "web": PackageResources.web_py,
-        "web_sites": PackageResources.web_sites_py,
-    ].mapValues(text)
+    package static let modules = Python.Questions.modules
+        .merging(["sites": Python.Components.sites]) { own, _ in own }
 
     /// The standard input of ``command``.
     package func input() throws -> String { try Self.line(of: self) + Self.sources.get() }
@@ -81,8 +71,6 @@ package struct QuestionRequest: Encodable, Sendable {
     private static func line(of value: some Encodable) throws -> String {
         String(decoding: try JSONEncoder().encode(value), as: UTF8.self) + "\n"
     }
-
-    private static func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
 }
 
 /// The questions that the first round in the base has chosen, and that each later round asks again.

@@ -1,3 +1,4 @@
+import EmbeddedPython
 import Foundation
 
 /// A request to survey one part of the lab, such as a machine.
@@ -123,30 +124,10 @@ package struct SurveyRequest: Encodable, Sendable {
     package mutating func add(_ found: LabSurvey) { servers = found.items(.server).map(Known.init) }
 
     /// The command that reads ``input()`` from its standard input, and prints a ``LabSurvey`` as JSON.
-    package static let command = ["python3", "-IS", "-c", text(PackageResources.start_py)]
+    package static let command = ["python3", "-IS", "-c", Python.Survey.start]
 
     /// The source code of the readers, by the names of their Python modules.
-    package static let modules = [
-        "survey": PackageResources.survey_py, "place": PackageResources.place_py,
-        "processes": PackageResources.processes_py, "configuration": PackageResources.configuration_py,
-        "rows": PackageResources.rows_py, "system": PackageResources.system_py,
-        "firewall": PackageResources.firewall_py, "kubernetes": PackageResources.kubernetes_py,
-        "vault": PackageResources.vault_py, "postgres": PackageResources.postgres_py,
-        "mariadb": PackageResources.mariadb_py, "sqlite": PackageResources.sqlite_py,
-        "redis": PackageResources.redis_py, "etcd": PackageResources.etcd_py,
-        "roots": PackageResources.roots_py, "lasting": PackageResources.lasting_py,
-        "folders": PackageResources.folders_py, "files": PackageResources.files_py,
-        "repositories": PackageResources.repositories_py, "rewritten": PackageResources.rewritten_py,
-        "dumps": PackageResources.dumps_py, "programs.toml": PackageResources.programs_toml,
-        "manifests": PackageResources.manifests_py, "texts": PackageResources.texts_py,
-        "accounts": PackageResources.accounts_py, "packages": PackageResources.packages_py,
-        "resident": PackageResources.resident_py, "layers": PackageResources.layers_py,
-        "memory": PackageResources.memory_py, "certificates": PackageResources.certificates_py,
-        "tls": PackageResources.tls_py, "archiving": PackageResources.archiving_py,
-        "large_tables": PackageResources.large_tables_py, "layouts": PackageResources.layouts_py,
-        "layouts.toml": PackageResources.layouts_toml, "conversions": PackageResources.conversions_py,
-        "copies": PackageResources.copies_py, "plain_values": PackageResources.plain_values_py,
-    ].mapValues(text)
+    package static let modules = Python.Survey.modules
 
     /// Returns the standard input for ``command``: one line of JSON for the request, and one for the source code.
     package func input() throws -> String {
@@ -162,6 +143,4 @@ package struct SurveyRequest: Encodable, Sendable {
         encoder.outputFormatting = formatting
         return String(decoding: try encoder.encode(value), as: UTF8.self) + "\n"
     }
-
-    private static func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
 }

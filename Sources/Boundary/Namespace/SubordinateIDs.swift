@@ -1,3 +1,4 @@
+import EmbeddedPython
 import Foundation
 
 /// The user and group ids that the host lends this user for containers (subuid(5)).
@@ -46,5 +47,5 @@ package struct SubordinateIDs: Sendable, Equatable {
         [WallProbe.python, "-IS", "-c", Self.launcher, "\(firstUser)", "\(firstGroup)", "\(Self.count)"]
     }
 
-    private static let launcher = String(decoding: PackageResources.as_root_py, as: UTF8.self)
+    private static let launcher = Python.Isolation.as_root
 }

@@ -1,3 +1,4 @@
+import EmbeddedPython
 import Foundation
 
 /// The one process that gathers what can be seen from a vantage, and tries to get out.
@@ -64,5 +65,5 @@ enum WallProbe {
         return facts
     }
 
-    private static let script = String(decoding: PackageResources.probe_py, as: UTF8.self)
+    private static let script = Python.Isolation.probe
 }

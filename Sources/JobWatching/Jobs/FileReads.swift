@@ -1,4 +1,5 @@
 import DrillComponents
+import EmbeddedPython
 
 /// Sees which of some files are read in a scratch lab.
 package struct FileReads {
@@ -21,7 +22,7 @@ package struct FileReads {
     package init(of files: [String: Set<String>], in lab: RunningLab) async throws {
         self.lab = lab
         machines = files.filter { !$1.isEmpty }.map(\.key)
-        let program = String(decoding: PackageResources.watch_reads_py, as: UTF8.self)
+        let program = Python.Components.watch_reads
         let script = """
             systemctl stop drill-reads || true
             cat >\(Self.watched); : >\(Self.log)

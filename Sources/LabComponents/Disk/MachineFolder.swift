@@ -1,5 +1,6 @@
 import DrillEngine
 import DrillManifest
+import EmbeddedPython
 import StrictYAML
 
 /// The folder of a machine that a `disk.` component breaks.
@@ -20,7 +21,7 @@ package struct MachineFolder: Sendable, CustomStringConvertible {
 
     /// The command that has `disk.py` do something to it.
     func script(_ verb: String, _ arguments: String...) -> [String] {
-        ["python3", "-IS", "-c", String(decoding: PackageResources.disk_py, as: UTF8.self), verb, path]
+        ["python3", "-IS", "-c", Python.Components.disk, verb, path]
             + arguments
     }
 }

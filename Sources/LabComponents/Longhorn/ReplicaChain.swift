@@ -1,3 +1,5 @@
+import EmbeddedPython
+
 /// Commands for the chain of images in a replica's folder; `chain.py` says what each prints.
 enum ReplicaChain {
     /// What is printed in place of the digest of a snapshot that lacks an image.
@@ -16,6 +18,6 @@ enum ReplicaChain {
     }
 
     private static let python = [
-        "python3", "-I", "-c", String(decoding: PackageResources.chain_py, as: UTF8.self),
+        "python3", "-I", "-c", Python.Components.chain,
     ]
 }

@@ -1,4 +1,5 @@
 import DrillEngine
+import EmbeddedPython
 import StrictYAML
 
 /// `file.damage`: changes the bytes of a file in place, as a failing disk does.
@@ -26,7 +27,7 @@ struct FileDamage: Action, Component {
     }
 
     /// Bytes are flipped in the middle of the data, since logs end in zeros that nobody reads.
-    private static let script = String(decoding: PackageResources.damage_py, as: UTF8.self)
+    private static let script = Python.Components.damage
 
     func perform(in testbed: Testbed) async throws {
         try await testbed.output(

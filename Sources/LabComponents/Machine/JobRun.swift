@@ -1,5 +1,6 @@
 package import DrillEngine
 import DrillManifest
+import EmbeddedPython
 import LabInfrastructure
 import StrictYAML
 
@@ -31,9 +32,7 @@ package struct JobRun: Action, Component {
                 exec(sys.argv.pop(1), vars(sys.modules[module]))
             exec(sys.argv.pop(1))
             """
-        let sources = [PackageResources.cron_py, PackageResources.timers_py, PackageResources.jobs_py].map {
-            String(decoding: $0, as: UTF8.self)
-        }
+        let sources = [Python.Components.cron, Python.Components.timers, Python.Components.jobs]
         // A job may look for a running copy of itself among the arguments of all processes, and must not find its name.
         return "JOB=\((job ?? "").asShellWord) exec python3 -IS -c "
             + ([loader] + sources).map(\.asShellWord).joined(separator: " ")

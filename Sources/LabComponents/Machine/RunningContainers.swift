@@ -1,4 +1,5 @@
 import DrillEngine
+import EmbeddedPython
 import Foundation
 
 /// The containers that run on a machine: Docker's, and those that Kubernetes has containerd run.
@@ -34,7 +35,7 @@ struct RunningContainers: Decodable {
     }
 
     /// Only names leave the machine, since a container's description holds its environment.
-    private static let script = String(decoding: PackageResources.containers_py, as: UTF8.self)
+    private static let script = Python.Components.containers
 }
 
 extension RunningContainers {

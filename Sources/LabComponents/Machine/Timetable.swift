@@ -1,4 +1,5 @@
 import Boundary
+import EmbeddedPython
 import Foundation
 
 /// When a schedule fires in three fixed years, so that no verdict depends on today's date.
@@ -15,7 +16,7 @@ package struct Timetable: Decodable, Sendable {
     /// Asks the host's cron library; a schedule that it cannot read is left out.
     package static func of(cronSchedules schedules: Set<String>) async throws -> [String: Timetable] {
         guard !schedules.isEmpty else { return [:] }
-        let program = String(decoding: PackageResources.cron_times_py, as: UTF8.self)
+        let program = Python.Components.cron_times
         let result = try await HostCommand.run(
             ["/usr/bin/python3", "-I", "-c", program] + schedules, deadline: .seconds(120),
             outputLimit: 64 << 20)

@@ -1,4 +1,5 @@
 import Basics
+import EmbeddedPython
 import Foundation
 
 /// What `read_plays.py` has found in some playbooks.
@@ -135,7 +136,7 @@ package struct PlayTask: Decodable {
 extension IsolatedAnsible {
     /// What playbooks would do on a release of Debian; `arguments` are those of `ansible-playbook`.
     package func plays(_ arguments: [String], on release: String) async throws -> PlayReading {
-        let reader = String(decoding: PackageResources.read_plays_py, as: UTF8.self)
+        let reader = Python.Plays.read_plays
         // With -P, no file of the repository can take the place of a module.
         let json = try await output(
             of: [Self.python, "-P", "-c", reader, "--debian", release] + arguments,

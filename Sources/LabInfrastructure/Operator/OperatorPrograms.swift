@@ -1,4 +1,5 @@
 import Boundary
+import EmbeddedPython
 import Foundation
 import Machines
 
@@ -8,9 +9,9 @@ enum OperatorPrograms {
 
     private static let programs =
         ["pg_dump", "pg_dumpall", "pg_restore", "pg_basebackup"].map {
-            ($0, PackageResources.postgres_client_py)
+            ($0, Python.Components.postgres_client)
         }
-        + ["ansible", "ansible-playbook"].map { ($0, PackageResources.run_ansible_py) }
+        + ["ansible", "ansible-playbook"].map { ($0, Python.Components.run_ansible) }
 
     /// Writes them once for a sandbox, and gives them to the operator.
     static func add(to root: inout OperatorRoot, in sandbox: Sandbox) throws {
@@ -19,7 +20,7 @@ enum OperatorPrograms {
         try HostFiles.makePrivateFolder(source)
         for (name, text) in programs
         where !FileManager.default.isExecutableFile(atPath: "\(source)/\(name)") {
-            try Data(text).write(
+            try Data(text.utf8).write(
                 to: URL(filePath: "\(source)/\(name)"), options: .atomic)
             chmod("\(source)/\(name)", 0o755)
         }

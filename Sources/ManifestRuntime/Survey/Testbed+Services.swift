@@ -1,4 +1,5 @@
 import DrillEngine
+import EmbeddedPython
 import Evidence
 import Foundation
 import Machines
@@ -26,7 +27,7 @@ extension Testbed {
 
     /// The files of a trial that are back with the same content after a restart of their service, by their ids.
     func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> {
-        let program = String(decoding: PackageResources.remake_py, as: UTF8.self)
+        let program = Python.Components.remake
         let printed = try await output(
             of: ["python3", "-IS", "-c", program, "\(15 * slowdown)"], on: trial.machine,
             input: String(decoding: JSONEncoder().encode(trial), as: UTF8.self), timeout: .seconds(240))
@@ -64,7 +65,7 @@ extension Testbed {
         let printed = try await output(
             of: ["python3", "-IS", "-", machine ?? "the operator's side", "\(25 * slowdown)"] + arguments,
             on: machine,
-            input: String(decoding: PackageResources.services_py, as: UTF8.self), timeout: .seconds(30))
+            input: Python.Components.services, timeout: .seconds(30))
         return try JSONDecoder().decode([Item].self, from: Data(printed.utf8))
     }
 }

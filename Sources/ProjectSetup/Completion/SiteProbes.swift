@@ -1,5 +1,6 @@
 import Basics
 import DrillComponents
+import EmbeddedPython
 import Foundation
 import JobWatching
 import StrictYAML
@@ -66,7 +67,7 @@ struct SiteProbes {
 
     private func sites(behind port: LabSurvey.Item, at host: String, in lab: RunningLab) async -> [Site] {
         let unit = String(port.about["unit", default: ""].prefix { !"@.".contains($0) })
-        let program = String(decoding: PackageResources.sites_py, as: UTF8.self)
+        let program = Python.Components.sites
         let words = [
             "python3", "-IS", "-c", program, host, port.name, port.about["program", default: ""], unit,
         ]

@@ -1,5 +1,6 @@
 import Boundary
 import ContainerProvider
+import EmbeddedPython
 import Foundation
 import Machines
 
@@ -13,7 +14,7 @@ struct PackedDisks: DiskSource {
 
     private static let kernelScript = String(decoding: PackageResources.kernel_sh, as: UTF8.self)
     static let packScript = String(decoding: PackageResources.pack_sh, as: UTF8.self)
-    static let zerosScript = String(decoding: PackageResources.zeros_py, as: UTF8.self)
+    static let zerosScript = Python.Machines.zeros
     private static let bootFiles = ["vmlinuz", "initrd"]
 
     func blank() async throws -> (CacheEntry, parts: [CacheEntry]) {
