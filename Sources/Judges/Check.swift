@@ -71,10 +71,10 @@ struct JudgedCase {
     func isDueToBoot(_ objection: Objection) -> Bool {
         let hasRebooted = record.rebooted != nil
         guard hasRebooted, destructiveJobs.isEmpty else { return false }
-        // For a change, an objection that only makes the case unproven is not blamed on the reboot.
+        // The lab was rebooted before the last survey, and no job was seen to damage data. So if that survey fails a
+        // change, the reboot is the likely cause.
         if isChange { return objection.result == .failed }
-        // For a drill, the reboot is blamed for everything except an item that the survey could not compare
-        // (`.notSeen`).
+        // `.notSeen` means that the survey could not compare an item. That does not show that the reboot did any harm.
         return objection.cause != .notSeen
     }
 }

@@ -14,7 +14,8 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
 
         /// Creates a wait between two times, in seconds since the start of the case.
         ///
-        /// - Parameter lacking: The seconds by which the wait was too short. If nil, half of the wait is assumed.
+        /// - Parameter lacking: How many more seconds the case would have needed to succeed. After a timeout, that is
+        ///   often unknown. Then pass nil, and half of the wait is used as a rough guess.
         package init(from began: Double, to end: Double, lacking: Double? = nil) {
             span = min(began, end)...end
             self.lacking = lacking ?? (end - began) / 2

@@ -10,13 +10,15 @@ import Surveys
 package struct QuietRunNeed: Sendable {
     /// The survey that needs the quiet run, as an index into ``SurveyRecord/readings``.
     package let reading: Int
-    /// The simplest kind of quiet run that the case has not used yet, which is first looked up in the cache.
+    /// The plan of the quiet run that the case should look for in the cache.
     ///
-    /// It is nil if the case has used every kind, and needs ``goal`` to be run a second time.
+    /// A case tries a fixed list of plans, from the simplest to the one most like the case. This is the first plan that
+    /// it has not tried. It is nil if the case has tried them all, and only wants to repeat the last one.
     package let next: QuietRun.Plan?
-    /// The quiet run to start in a new sandbox if the cache does not have ``next``.
+    /// The plan to run in a new sandbox if the cache has no result for ``next``.
     ///
-    /// The run may stop early, as soon as it shows that the survey's differences also appear without a fault.
+    /// It can be longer than ``next``, because a long run also gives the results of shorter runs on its way. The run
+    /// stops early when the case needs no more results.
     package let goal: QuietRun.Plan
 
     /// Finds the next quiet run; nil if every difference is explained, or if no further quiet run can change the result.
@@ -31,9 +33,11 @@ package struct QuietRunNeed: Sendable {
                 self = need
                 return
             }
-            // No quiet run is left for this survey. If it still has a difference, that decides the result.
+            // No further quiet run can be made for this survey. So a difference that is still unexplained keeps the
+            // case from passing, and quiet runs for later surveys would be wasted.
             guard compared.counted.differences.isEmpty else { return nil }
-            // The remaining findings only make the case unproven. Go on, because a later survey may still fail it.
+            // This survey has no difference that fails the case, so the case is at worst unproven so far. A later
+            // survey may still fail it, so the loop continues.
             isAlreadyUnproven = true
         }
         return nil
@@ -93,24 +97,31 @@ private struct ComparedReading {
         return counted.differences.contains(where: \.isCertain)
     }
 
-    /// The next quiet run for this reading; nil if the last quiet run went wrong, or if no useful run is left.
+    /// The next quiet run that may explain the differences in this survey.
+    ///
+    /// A case tries a fixed list of plans in order, and may then repeat the last one. The value is nil if all of that
+    /// is done, or if the latest quiet run ended with an error.
     var nextNeed: QuietRunNeed? {
         let casePlan = planLikeTheCase
-        let plainPlan = QuietRun.Plan.plain(restarts: casePlan.restarts)
+        let simplestPlan = QuietRun.Plan.plain(restarts: casePlan.restarts)
+        // The `stages` of a plan are the shorter runs that it includes, and the plan itself.
+        let plansInOrder = simplestPlan.stages + casePlan.stages
         let usedRuns = survey.quietRuns(for: reading.after, at: index)
         let usedPlans = usedRuns.map(\.plan)
-        let nextPlan = (plainPlan.stages + casePlan.stages).first { !usedPlans.contains($0) }
+        let nextPlan = plansInOrder.first { !usedPlans.contains($0) }
         let wantsFreshRun = needsFreshRun(after: usedRuns.filter { $0.plan == casePlan })
         guard reading.quietRuns.last?.doubt == nil, nextPlan != nil || wantsFreshRun else { return nil }
-        // A long run also gives the results of shorter runs, which are its `stages`. So run `casePlan` if that gives
-        // the result of `nextPlan` too. Otherwise run the simple plan.
+        // The goal is the plan that will really be run, so it must include `nextPlan` as one of its stages.
         if let nextPlan, !casePlan.stages.contains(nextPlan) {
-            return QuietRunNeed(reading: index, next: nextPlan, goal: plainPlan)
+            return QuietRunNeed(reading: index, next: nextPlan, goal: simplestPlan)
         }
         return QuietRunNeed(reading: index, next: nextPlan, goal: casePlan)
     }
 
-    /// The plan that is closest to the case itself, with the same backup, requests, restart and length.
+    /// The plan for a quiet run that imitates this case as closely as possible.
+    ///
+    /// If the case took a backup, sent HTTP requests or restarted machines, the quiet run does so too. It also lasts
+    /// about as long as the case.
     private var planLikeTheCase: QuietRun.Plan {
         // After a change, the lab is surveyed (index 0), runs its backup jobs, and is surveyed again (index 1).
         let followsJobsOfChange = record.change != nil && index > 0
@@ -123,18 +134,20 @@ private struct ComparedReading {
 
     /// Whether to repeat a quiet run, because the earlier runs may have missed something that changes by itself.
     ///
-    /// For example, a job that starts at a fixed time may have run during the case, but not during the quiet run. Or
-    /// rows have expired since a cached run was made.
+    /// For example, a job that starts at a fixed time may have run during the case, but not during the quiet run.
     ///
-    /// - Parameter earlierRuns: The runs of ``planLikeTheCase`` that the case has already used.
+    /// - Parameter earlierRuns: The quiet runs with the same plan that the case has already used.
     private func needsFreshRun(after earlierRuns: [QuietRun]) -> Bool {
-        rules.areEnforced && counted.mayBeChance && !areEnough(earlierRuns)
+        let canDifferencesFailCase = rules.areEnforced
+        guard canDifferencesFailCase else { return false }
+        let mayDataHaveChangedByItself = counted.mayBeChance
+        return mayDataHaveChangedByItself && !areEnough(earlierRuns)
     }
 
     /// Whether these quiet runs, which all have the same plan, are enough to judge the case.
     ///
-    /// A drill needs two runs. They may be cached or new, so that its verdict does not depend on the cache.
-    /// For a change, one new run is also enough, because a person is waiting for the verdict.
+    /// One run can miss something that changes only now and then, so two runs are needed. For a change, a person is
+    /// waiting for the verdict. So one run is enough there, if it was just made and is not from the cache.
     private func areEnough(_ runs: [QuietRun]) -> Bool {
         let isChange = record.change != nil
         let hasUncachedRun = runs.contains { $0.isFresh == true }

@@ -22,19 +22,19 @@ struct AllowedLoss {
     /// The first write that was sent once the fault was confirmed.
     let firstInFault: WriteHistory.Write?
 
-    /// Returns the end of the period in which writes may be lost; nil if none of the `lost` writes may be lost.
+    /// Returns the time up to which the store is allowed to lose writes.
     ///
-    /// A write that was sent just before the fault was confirmed may get its answer later. For example, the fault is at
-    /// 10 s, and such a lost write is acknowledged at 12 s. The period then ends at 12 s.
+    /// The result is nil if the case allows no loss, or if every write in `lost` was sent too late to be allowed.
     func end(of lost: [WriteHistory.Write]) -> Double? {
         guard allowsAnyLoss else { return nil }
-        // With `discards`, a write may be lost until the section ends. Otherwise, only until the fault is confirmed.
-        let mayLoseWritesSentUntil = discards ? followed : confirmed
-        let allowedLosses = lost.filter { $0.sent <= mayLoseWritesSentUntil }
-        guard let endOfLastWrite = allowedLosses.map(\.ended).max() else { return nil }
-        // Within the period, only the newest writes may be lost. So end it with the last lost write, or at the fault. A
-        // longer period could include a later write that has survived, and the loss would then not be allowed.
-        return max(endOfLastWrite, injected)
+        // A case lists a store under `discards` if the restore is expected to erase writes made after the fault.
+        // The store is then allowed to lose writes that were sent before the section ended.
+        let latestAllowedSendTime = discards ? followed : confirmed
+        let allowedLosses = lost.filter { $0.sent <= latestAllowedSendTime }
+        guard let endOfLastLostWrite = allowedLosses.map(\.ended).max() else { return nil }
+        // A loss is refused if a newer write in the allowed period has survived. So keep that period short: it ends
+        // with the last lost write, or at the injection of the fault, whichever is later.
+        return max(endOfLastLostWrite, injected)
     }
 
     /// Whether the store may lose any writes, either from before the fault or from after it.
@@ -42,9 +42,11 @@ struct AllowedLoss {
 
     /// Explains how many writes are lost, when they were made, and why the loss is not allowed.
     func words(for lost: [WriteHistory.Write]) -> Explanation {
-        // If the store acknowledged a write after the fault, it kept working. So the section has undone that write.
-        let hasLostWriteFromDuringFault = lost.contains { $0.number == firstInFault?.number }
-        if !allowsAnyLoss, hasLostWriteFromDuringFault { return needlessRollback(losing: lost.count) }
+        // Only an acknowledged write can be lost. So if the first write after the fault is lost, the store was still
+        // working after the fault, and the section must have erased that write.
+        let isFirstWriteAfterFaultLost = lost.contains { $0.number == firstInFault?.number }
+        let isNeedlessRollback = !allowsAnyLoss && isFirstWriteAfterFaultLost
+        if isNeedlessRollback { return needlessRollback(losing: lost.count) }
         let writesByReason = Dictionary(grouping: lost, by: reasonAgainstLosing)
         let oldestFirst = writesByReason.sorted { $0.value[0].number < $1.value[0].number }
         return Explanation(oldestFirst.map { reason, writes in describe(writes, reason: reason) })
@@ -95,7 +97,7 @@ struct AllowedLoss {
     /// Returns the start of the period in which this write may be lost; nil if the case allows no such period for it.
     private func startOfAllowedLoss(for write: WriteHistory.Write) -> Double? {
         if let since { return since }
-        // `discards` allows the loss of writes between the fault and the restore. So its period begins at the fault.
+        // A store that the case lists under `discards` is allowed to lose writes from the time of the fault onwards.
         return discards && write.ended >= injected ? injected : nil
     }
 }

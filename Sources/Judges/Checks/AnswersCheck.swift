@@ -41,19 +41,21 @@ struct AnswersCheck: Check {
             }
         }
         collected.removeAll { $0.answer.kind == .error && !isPersistent($0.answer) }
-        // If an earlier check has failed, services may be down, so most differences say nothing new. Then report only
-        // the requests that were refused before and are accepted now.
-        return collected.filter { judged.record.holds || $0.weight == .opened }
+        let haveEarlierChecksPassed = judged.record.holds
+        // After a failed check, services may be down, so most changed answers say nothing new. But a security hole is
+        // always reported: `.opened` means that a service now accepts a request that it used to refuse.
+        return collected.filter { haveEarlierChecksPassed || $0.weight == .opened }
     }
 
-    /// Whether an error appeared in a service's log every time that the requests were sent.
+    /// Whether an error appeared in a service's log in every round of requests.
     ///
-    /// Otherwise the error may have nothing to do with the change or the recovery.
+    /// An error that appears only sometimes may have nothing to do with the change or the recovery.
     private func isPersistent(_ error: Answer) -> Bool {
         let hadErrorsBefore = asked.base.hasErrors(in: error.label)
-        // A service that logged errors before may often do so. Then the error counts only if it was seen at least
-        // twice.
-        if hadErrorsBefore, asked.rounds.count < 2 { return false }
+        let hasOnlyOneRound = asked.rounds.count < 2
+        // This service logged errors even before the change or the fault. One round of requests is then too little
+        // to show that an error is persistent.
+        if hadErrorsBefore, hasOnlyOneRound { return false }
         return asked.rounds.allSatisfy { $0.answers.has(error) }
     }
 
@@ -76,7 +78,8 @@ struct AnswersCheck: Check {
         let unlistedCount = failures.count - Self.listLimit
         if unlistedCount > 0 { facts.append("\(unlistedCount) more answers differ") }
         let failedRounds = rounds(failing: first.answer)
-        // The requests are sent for the last time after the reboot. If this one works there, the reboot has fixed it.
+        // The last round of requests is sent after the reboot. So if a request failed only in earlier rounds, the
+        // reboot has fixed the problem.
         if failedRounds.last != comparisons.indices.last {
             facts.append("a reboot puts that right, so the change may lack a restart")
         }
@@ -157,7 +160,8 @@ struct AnswersCheck: Check {
             let isAllowedByUser = isDeclared(difference)
             return .init(isAllowedByUser ? .declared : .lost, answer.label, difference.detail)
         }
-        // The survey already lists the ports that open or close, and an error in a log is not an effect.
+        // Leave two things out of the report on the change. The survey already reports ports that open or close.
+        // And an error in a service's log is only a symptom, not something that the change has altered.
         if [.port, .error].contains(answer.kind) { return nil }
         return .init(.changed, answer.label, difference.detail)
     }

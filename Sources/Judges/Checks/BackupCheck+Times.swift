@@ -33,7 +33,7 @@ extension BackupCheck {
         let rareBackupLabels = rareBackups.map(\.what)
         var warnings: [String] = []
         for job in before.jobs where !rareBackupLabels.contains(job.label(as: "schedule of job")) {
-            guard let pause = ownPause(of: job), pause.now > pause.was else { continue }
+            guard let pause = pauseBetweenRuns(of: job), pause.now > pause.was else { continue }
             warnings.append("The job \(job.name) runs less often: \(pause.words).")
         }
         for job in after.jobs {
@@ -61,12 +61,12 @@ extension BackupCheck {
         }
     }
 
-    /// Returns how long this job's data waits between two backups, before and now.
+    /// Returns the old and the new time between backups, for each database or folder that this job saves.
     ///
-    /// The list is empty if the job runs at least as often as before, because its schedule is then no worse.
+    /// The list is empty if the job runs at least as often as before.
     private func pauses(of job: SavedData.Job) -> [Pause] {
         // If the job fails or is gone, other jobs may still save its data.
-        guard let pauseOfJob = ownPause(of: job) else { return pausesOfData(savedBy: job) }
+        guard let pauseOfJob = pauseBetweenRuns(of: job) else { return pausesOfData(savedBy: job) }
         let runsLessOften = pauseOfJob.now > pauseOfJob.was
         guard runsLessOften else { return [] }
         let pauses = pausesOfData(savedBy: job)
@@ -86,8 +86,10 @@ extension BackupCheck {
         }
     }
 
-    /// Returns the longest pause between two runs of the job itself; nil if the job fails or is gone.
-    private func ownPause(of job: SavedData.Job) -> Pause? {
+    /// Returns the longest time between two runs of a job, under its old schedule and under its new one.
+    ///
+    /// The result is nil if the job fails or is gone, or if either time is unknown.
+    private func pauseBetweenRuns(of job: SavedData.Job) -> Pause? {
         guard job.failure == nil, let new = successor(of: job), new.failure == nil else { return nil }
         return Pause(was: job.longestPause, now: new.longestPause)
     }

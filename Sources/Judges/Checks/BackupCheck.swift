@@ -53,8 +53,7 @@ struct BackupCheck {
             guard let failure = successor(of: old)?.failure else { continue }
             let words = "fails now: \(failure)"
             if old.leavesCopy {
-                // A job that writes a copy counts as a backup, even if it was not seen to read data.
-                // For example, Redis sends its keys from memory.
+                // This job used to write a copy of something, so we assume that it is a backup. Now it fails.
                 failedBackups.append(Gap(what: "job \(old.name)", words: words))
             } else if old.failure == nil {
                 brokenJobs.append(Gap(kind: .brokenJob, what: old.label(as: "job"), words: words))
@@ -148,7 +147,7 @@ struct BackupCheck {
         return unsavedBefore.map(\.label).filter { unsavedNow.contains($0) }
     }
 
-    /// The text that the verdict shows if no backup and no job works worse than before.
+    /// The text that the verdict shows if all backups and jobs still work as well as before.
     var success: String {
         let saved = after.parts.filter { !data.ids.isDisjoint(with: $0.saved) }.map(\.label)
         return saved.isEmpty ? "no job was seen to save data" : "these are saved: \(saved.inWords)"
@@ -168,15 +167,12 @@ struct BackupCheck {
         return Set(affectedData.map(\.label))
     }
 
-    /// Returns the databases and other data that these jobs may save, although the lab cannot see it.
-    ///
-    /// The lab finds a backup by watching which files a job reads. That does not work for a server that sends its data
-    /// from memory, as Redis does.
+    /// Returns the databases and other data that these jobs may back up without the lab noticing.
     private func partsPerhapsSaved(by jobIDs: Set<String>) -> [SavedData.Part] {
         let jobsSeenToSaveData = before.parts.flatMap(\.jobs)
         if jobIDs.isSubset(of: jobsSeenToSaveData) { return [] }
-        // One of the jobs was not seen to save anything. It may be the backup of any data whose reads the lab cannot
-        // see.
+        // The lab recognises a backup by the files that a job reads. For some data, such as Redis keys in memory, that
+        // does not work (`isWatched` is false). A job that was not seen to save anything may be saving such data.
         return before.parts.filter { !$0.isWatched }
     }
 
@@ -248,15 +244,17 @@ struct BackupCheck {
         return Gap(what: part.label, words: "\(share) are \(words)")
     }
 
-    /// Whether this data probably had no backup before, although some of its files counted as saved.
+    /// Whether the lab probably made a mistake when it first recorded this data as backed up.
     ///
-    /// The lab counts a file as saved if any program reads it while a job runs. So an app that reads its own files at
-    /// that moment looks like a backup. We assume such a mistake if at most half of the files counted as saved, and the
-    /// jobs are unchanged.
+    /// The lab records a file as backed up if any program reads it while a scheduled job runs. So an app that happens
+    /// to read its own files at that moment is mistaken for a backup.
     private func mayHaveLookedSavedByChance(_ part: SavedData.Part) -> Bool {
-        let savedCount = part.saved.intersection(kept.data.ids).count
-        let unsavedCount = part.unsaved.intersection(kept.data.ids).count
+        let dataFileIDs = kept.data.ids
+        let savedCount = part.saved.intersection(dataFileIDs).count
+        let unsavedCount = part.unsaved.intersection(dataFileIDs).count
+        // A real backup job would have read most of the files.
         guard savedCount <= unsavedCount else { return false }
+        // If a job was edited, was removed or now fails, a real backup may have ended. So assume no mistake then.
         return before.jobs(of: part).allSatisfy { job in !hasChanged(job) }
     }
 

@@ -40,7 +40,8 @@ enum BootCheck: Check {
         guard let failedWithoutChange = runWithoutChange.failedAtBoot,
             let failedWithChange = change.failedAtBoot
         else {
-            // Both reboots have failed, but it is not known whether the same probes and units failed in them.
+            // The reboot fails both with and without the change. We do not know which probes and units failed each
+            // time, so we cannot tell whether the change has broken anything more.
             return unproven(failure, becauseOf: runWithoutChange)
         }
         let hasChangeBrokenMore = !failedWithChange.isSubset(of: failedWithoutChange)
@@ -52,11 +53,14 @@ enum BootCheck: Check {
     }
 
     /// Returns a quiet run which shows that the lab does not survive a reboot even without the change; otherwise nil.
-    ///
-    /// A failed run does not show this if some services were still starting, because they may only have been slow.
     private static func quietRunWithFailedBoot(in record: CaseRecord) -> QuietRun? {
-        let failedRun = record.survey?.plainRuns.first { run in run.plan.restarts && run.doubt != nil }
+        let quietRuns = record.survey?.plainRuns ?? []
+        let failedRun = quietRuns.first { run in
+            let hasFailed = run.doubt != nil
+            return run.plan.restarts && hasFailed
+        }
         guard let failedRun else { return nil }
+        // If some services were still starting when the run failed, the lab may only have been slow.
         let servicesStillStarting = failedRun.churn.boot.late
         return servicesStillStarting.isEmpty ? failedRun : nil
     }

@@ -18,10 +18,10 @@ struct ChangeCheck {
         summary = judged.summary
     }
 
-    /// Adds a warning to each failure: a revert will not undo the change, so a restore is needed.
+    /// Adds advice on how to undo the change to each failure of the variant `taken back`.
     ///
-    /// This applies only to the variant `taken back`, which applies the change and then reverts it. In any other case,
-    /// the objections are returned unchanged.
+    /// That variant applies the change and then reverts it. So a failure shows that a revert is not enough, and that
+    /// the way back is a restore. The objections of any other case are returned unchanged.
     func namingWayBack(in all: [Objection], of verdict: Verdict) -> [Objection] {
         let isRevertVariant = verdict.badNight?.variant == Verdict.ChangeVariant.takenBack.rawValue
         let hasBegunToApply = record.injected != nil
@@ -72,8 +72,8 @@ struct ChangeCheck {
     private func mentionUnappliedFiles(in verdict: inout Verdict) {
         let hasAnyFileTakenEffect = change.notApplied.count < change.fileCount
         guard hasAnyFileTakenEffect else { return }
-        // Do not list `profile.yml`. Production does not read it, but an edit to it does take effect in the lab's
-        // probes.
+        // `notApplied` includes the files that production does not read, such as `profile.yml`. But the lab does use
+        // that file, so it would be wrong to say that it did not take effect.
         let files = change.notApplied.filter { !Self.isUndeployedManifest($0) }
         for group in Self.groups(of: files) {
             let sentence = "This did not take effect in the lab: \(group.words)."

@@ -1,21 +1,28 @@
 import Surveys
 
 extension ChangeSummary {
-    /// Returns the names of the drills that would restore the changed data from a real backup; nil if there are none.
+    /// Returns the names of the drills that restore the changed data from a backup of production.
+    ///
+    /// The result is nil if there is no such drill.
     func realBackupDrills(in record: CaseRecord) -> [String]? {
-        guard let drills = record.change?.realBackupDrills, !drills.isEmpty,
-            let allData = record.survey?.harmlessEffects?.kept.data.parts
-        else { return nil }
+        guard let drills = record.change?.realBackupDrills, !drills.isEmpty else { return nil }
+        guard let dataBeforeChange = record.survey?.harmlessEffects?.kept.data else { return nil }
+        let allData = dataBeforeChange.parts
         var names: [String] = []
         for (name, targets) in drills {
             // A fault may be a shell command such as `dropdb shop`, from which we cannot tell which data it damages.
             // Then assume that its drill restores all data.
             let isDamagedDataKnown = allData.contains(where: targets.touches)
             let restoredData = isDamagedDataKnown ? targets : Targets(allOf: allData)
-            let restoresChangedData = !restoringDrills(among: [name: restoredData]).isEmpty
-            if restoresChangedData { names.append(name) }
+            if restoresChangedData(drill: name, targets: restoredData) { names.append(name) }
         }
         return names.isEmpty ? nil : names.sorted()
+    }
+
+    /// Whether a drill that restores `targets` brings back any data that the change has touched.
+    private func restoresChangedData(drill: String, targets: Targets) -> Bool {
+        let matchingDrills = restoringDrills(among: [drill: targets])
+        return !matchingDrills.isEmpty
     }
 }
 

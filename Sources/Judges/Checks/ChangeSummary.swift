@@ -136,8 +136,8 @@ struct ChangeSummary {
 
     /// The lab's empty tables, in which a loss of data would go unnoticed.
     private var emptyTables: [EmptyTables] {
-        // Only the main case of `drillctl apply` reports empty tables. A variant such as `applied twice` would repeat
-        // the list. And if the lab has a real backup, an empty table is empty in production too, so nothing is missed.
+        // An empty table cannot show a loss of rows, so the main case of `drillctl apply` tells the user about it.
+        // The other cases, such as `applied twice`, do not repeat that.
         guard record.draft.case == Verdict.applyCase else { return [] }
         return EmptyTables.all(in: harmless.kept.data, after: findings + others, churn: harmless.churn)
     }

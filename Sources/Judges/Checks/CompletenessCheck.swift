@@ -2,7 +2,9 @@ import Evidence
 
 /// Objects if a phase could not complete its checks, or if a change had nothing to apply.
 enum CompletenessCheck: Check {
-    /// Objects to everything that has left the case incomplete, unless another check reports it.
+    /// Returns the reasons why the case is incomplete, for example because a phase stopped early.
+    ///
+    /// A reason is left out if another check already reports it.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let record = judged.record
         let nothingApplied = ChangeCheck(judged)?.nothingApplied ?? []
@@ -19,10 +21,10 @@ enum CompletenessCheck: Check {
     }
 
     /// Returns the objections of the form "this could not be checked" that no other check reports.
-    ///
-    /// For a drill, these are all of them. For any other case, ListCheck already reports those from the phases up to
-    /// the ledger check.
     private static func unreportedDoubts(of record: CaseRecord) -> [Objection] {
-        record.isDrill ? record.doubts : record.doubts.filter(\.isOfLaterPhase)
+        if record.isDrill { return record.doubts }
+        // This case is not a drill: it is an applied change, for example. `ListCheck` reports the doubts from the
+        // early phases of such a case, so only the later phases are left.
+        return record.doubts.filter(\.isOfLaterPhase)
     }
 }

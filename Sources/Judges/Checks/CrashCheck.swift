@@ -6,11 +6,13 @@ import Evidence
 enum CrashCheck {
     /// Returns an objection if services keep crashing.
     ///
-    /// Crashes that began after the fault fail the case. Older crashes make it unproven, or only cause a note.
+    /// Crashes that began after the fault fail the case. Crashes that began before the fault make the case unproven.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let crashes = record.crashes
-        if !crashes.dying.isEmpty { return [objection(toNewCrashes: crashes.dying)] }
+        let newCrashes = crashes.dying
+        if !newCrashes.isEmpty { return [objection(toNewCrashes: newCrashes)] }
         let olderCrashes = crashes.stillDying.map { "\($0) was already crashing before the fault" }
+        // `mustBeginCalm` is false only for a manifest with `schema: 1`. Older crashes then only get a note, below.
         if crashes.mustBeginCalm, let words = olderCrashes.first {
             return [.unproven(.health, "the lab was not healthy at the start: \(words)")]
         }
@@ -20,7 +22,10 @@ enum CrashCheck {
             for words in olderCrashes {
                 verdict.note("The \(words). With `schema: 2` this case would be unproven.")
             }
-            for service in crashes.down { verdict.note("The \(service) has not been started again yet.") }
+            let crashedAndNotRestarted = crashes.down
+            for service in crashedAndNotRestarted {
+                verdict.note("The \(service) has not been started again yet.")
+            }
         }
         return []
     }

@@ -7,19 +7,20 @@ import Surveys
 /// After a recovery, the lab must also have its old settings.
 enum DataCheck: Check {
     /// Adds the surveys to the verdict, and returns the objections to their differences.
-    ///
-    /// There are no objections if the manifest's `schema` is so old that a difference does not fail a case.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let firstSurvey = judged.surveys.first else { return CheckResult() }
         addSurveys(of: judged, to: &verdict)
-        guard judged.record.rules?.areEnforced == true else { return CheckResult() }
+        // A manifest chooses the version of its rules with `schema`. Before version 3, differences are only warnings.
+        let hasSchema3OrHigher = judged.record.rules?.areEnforced == true
+        guard hasSchema3OrHigher else { return CheckResult() }
+        let usedEntriesOfMayDiffer: [String] = judged.surveys.flatMap(\.all.usedDeclarations)
         // Only the verdict on a change shows this check in its list of checks.
         let listedName = judged.isChange ? "data" : nil
         return CheckResult(
             name: listedName,
             objections: firstSurvey.objections + objectionsAfterJobs(in: judged),
             success: judged.summary?.success,
-            usedDeclarations: judged.surveys.flatMap(\.all.usedDeclarations), isEnforced: judged.isEnforced)
+            usedDeclarations: usedEntriesOfMayDiffer, isEnforced: judged.isEnforced)
     }
 
     /// Writes the results of the surveys into the verdict.

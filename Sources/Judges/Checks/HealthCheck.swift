@@ -6,10 +6,9 @@ enum HealthCheck: Check {
         CheckResult(objections: objections(to: judged.record, filling: &verdict))
     }
 
-    /// Returns a drill's objections to an early stop, to lost writes, and to crashing services.
-    ///
-    /// A case that is not a drill, such as an applied change, is handed to ListCheck instead.
+    /// Returns the reasons why a case does not pass: it stopped early, writes are lost, or services keep crashing.
     private static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
+        // A case that is not a drill, such as an applied change, is judged by a list of named checks instead.
         guard record.isDrill else { return ListCheck.objections(to: record, filling: &verdict) }
         var objections: [Objection] = []
         if let ending = record.earlyEnding { objections.append(ending) }

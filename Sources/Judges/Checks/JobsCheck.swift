@@ -4,23 +4,26 @@ import Surveys
 
 /// Decides whether the scheduled jobs still work, still save the same data, and still run often enough.
 enum JobsCheck: Check {
-    /// Compares the scheduled jobs before and after the case, and objects to lost data and to jobs that work worse.
+    /// Checks that no scheduled job now fails, destroys data, saves less data, or makes backups too rarely.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
-        guard let backups = judged.summary?.backups ?? backups(afterRecovery: judged) else {
+        let comparisonAfterChange = judged.summary?.backups
+        guard let comparison = comparisonAfterChange ?? compareJobs(afterRecovery: judged) else {
             return CheckResult()
         }
-        let allowed = declarationsForJobs(in: judged)
-        var objections = losses(in: judged, by: backups, filling: &verdict)
-        objections += objectionsToProblems(in: backups, except: allowed, isChange: judged.isChange)
+        let allowed = mayDifferEntriesForJobs(in: judged)
+        var objections = losses(in: judged, by: comparison, filling: &verdict)
+        objections += objectionsToProblems(in: comparison, except: allowed, isChange: judged.isChange)
         // For a change, ChangeSummary reports these warnings.
         if !judged.isChange {
-            for warning in backups.warningsOnTimes + backups.warningsOnCleanUpJobs { verdict.warn(warning) }
+            let warnings = comparison.warningsOnTimes + comparison.warningsOnCleanUpJobs
+            for warning in warnings { verdict.warn(warning) }
         }
-        let problems = backups.gaps + backups.unreadSchedules
+        let problems = comparison.gaps + comparison.unreadSchedules
+        let usedEntriesOfMayDiffer: [String] = problems.flatMap { allowed.matching($0.entry) }
         return CheckResult(
             name: judged.isChange ? "backups" : "scheduled jobs after the recovery",
-            objections: objections, success: backups.success,
-            usedDeclarations: problems.flatMap { allowed.matching($0.entry) }, isEnforced: judged.isEnforced)
+            objections: objections, success: comparison.success,
+            usedDeclarations: usedEntriesOfMayDiffer, isEnforced: judged.isEnforced)
     }
 
     /// Objects to jobs that work worse than before, and to changed schedules that could not be read.
@@ -39,7 +42,7 @@ enum JobsCheck: Check {
     /// Returns the entries of `mayDiffer` that can allow a problem with a job.
     ///
     /// In a drill, an entry must name a job or a backup, because a broad entry such as `db: *` is meant for data.
-    private static func declarationsForJobs(in judged: JudgedCase) -> Declarations {
+    private static func mayDifferEntriesForJobs(in judged: JudgedCase) -> Declarations {
         let entries = judged.record.rules?.mayDiffer ?? []
         if judged.isChange { return Declarations(patterns: entries) }
         // This matches `backup of shop`, `office: job remind` and `office: schedule of job remind`.
@@ -86,32 +89,35 @@ enum JobsCheck: Check {
         return objections
     }
 
-    /// Returns the losses of data that the scheduled jobs have caused in the items with these ids.
+    /// Returns the losses of data that the scheduled jobs have caused, unless a survey already reports them.
     ///
-    /// After a change, a second survey normally finds and reports the same losses. The list is then empty, so that they
-    /// are not reported twice.
+    /// Only the tables, files and other items whose id is in `ids` are considered.
     private static func unreportedLosses(in judged: JudgedCase, ofItems ids: Set<String>) -> [JobDamage] {
         guard let survey = judged.record.survey else { return [] }
-        // The second survey of a change follows the jobs and the reboot. It is missing if the reboot has failed.
+        // A change is normally surveyed a second time, after the jobs have run. That survey reports what the jobs
+        // have destroyed, so do not report the same losses here.
         let hasSurveyAfterJobs = judged.isChange && survey.readings.count >= 2
         guard !hasSurveyAfterJobs else { return [] }
         return (survey.jobDamage ?? []).filter { $0.isLoss && ids.contains($0.item) }
     }
 
-    /// Compares the jobs before the fault with the jobs after the recovery.
+    /// Compares what the scheduled jobs saved before the fault with what they save after the recovery.
     ///
-    /// Returns nil if the jobs have not run, or if the recovery did not bring back the data that they should save.
-    private static func backups(afterRecovery judged: JudgedCase) -> BackupCheck? {
+    /// Returns nil if the jobs have not run.
+    private static func compareJobs(afterRecovery judged: JudgedCase) -> BackupCheck? {
+        // If the surveys differ, the lab is not fully restored, and the jobs may have less data to save.
         guard !judged.hasDifferences, let survey = judged.record.survey else { return nil }
         guard let savedBefore = survey.savedBefore, let savedAfter = survey.savedAfter else { return nil }
         guard let lastSurvey = survey.readings.last?.after else { return nil }
         let origins = originsOfBackupFiles(writtenIn: savedBefore, and: savedAfter)
+        // `at: 0` leaves out any quiet run that was added only for a second survey.
         let changesByItself = survey.churn(for: lastSurvey, at: 0)
         let oldData = KeptData(from: survey.before, to: lastSurvey, origins: origins, churn: changesByItself)
         let currentData = DataItems(in: lastSurvey, origins: origins)
+        let databaseReplicas = survey.before.copies
         return BackupCheck(
             before: savedBefore, after: savedAfter, kept: oldData, data: currentData,
-            copies: survey.before.copies)
+            copies: databaseReplicas)
     }
 
     /// Labels every file written by the jobs as a backup, so that the comparison does not treat it as data.
@@ -130,9 +136,9 @@ extension JudgedCase {
         let differences = surveys.dropFirst().flatMap(\.counted.differences)
         let itemIDs = Set(differences.map(\.item.id))
         let descriptions = Set(differences.map(\.words))
-        // Blame a job if the last survey shows the same difference that was seen after the job. If the job lost data,
-        // any difference in the same item is enough. That would be too strict for other differences, because a row may
-        // change by itself while a job runs.
+        // Blame a job only for damage that the last survey still shows. Normally the descriptions must be equal,
+        // because a row may also change by itself while a job runs. But if the job has deleted data from an item, any
+        // remaining difference in that item is blamed on the job.
         let lastingDamage = (record.survey?.jobDamage ?? []).filter { damage in
             descriptions.contains(damage.words) || (damage.isLoss && itemIDs.contains(damage.item))
         }

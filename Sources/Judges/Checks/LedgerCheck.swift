@@ -51,7 +51,9 @@ package struct LedgerCheck {
         ledger = ledger.counting(accounts)
     }
 
-    /// The time at which each store's allowed loss of writes ends; nil if no store had such a loss.
+    /// For each store, the end of the period whose writes it is allowed to lose, in seconds since the case began.
+    ///
+    /// Only stores that have lost writes are included. It is nil if no store has such a period.
     private var endsOfAllowedLoss: [String: Double]? {
         var ends: [String: Double] = [:]
         for account in reading.journal.accounts() {
@@ -91,12 +93,15 @@ package struct LedgerCheck {
         return gaps.isEmpty ? nil : gaps
     }
 
-    /// Whether writes are lost or damaged for good, and are not just waiting for a restore.
+    /// Whether writes are permanently lost or damaged.
+    ///
+    /// If the section failed before its end, its restore step may not have run. Writes that are missing from a store
+    /// with a backup are then not treated as lost.
     package var showsLoss: Bool {
         if record.section.isFollowed { return accounts.hasDamagedWrites }
         guard record.ending?.result == .failed else { return false }
-        // The section failed midway, perhaps before it restored a backup. A store that waits for that restore has not
-        // lost its writes for good. So judge only the other stores, which have no allowed loss.
+        // The section failed midway, so a store that it should restore from a backup may not be restored yet.
+        // `concededSeconds` has an entry for each such store. Judge only the other stores.
         let storesWithoutRestore = accounts.filter { ledger.concededSeconds[$0.store] == nil }
         return storesWithoutRestore.hasDamagedWrites
     }
@@ -119,7 +124,8 @@ package struct LedgerCheck {
             return .failed(.ledger, complaints.all, withoutOutput: withoutOutput)
         }
         if let reported = record.ledger.reportedLoss, let excess = accounts.lossBeyond(reported: reported) {
-            // The loss may be allowed, but the section has told the operator that less was lost.
+            // The section has reported a smaller loss than really happened. That fails the case, even if the real loss
+            // is within the allowed limit.
             return .failed(.ledger, Explanation([excess]))
         }
         guard accounts.count == record.ledger.stores.count, complaints.all.facts.isEmpty else {
@@ -190,20 +196,24 @@ package struct LedgerCheck {
         return seconds
     }
 
-    /// Returns which writes a store may lose; nil if the case has no `rules` or no confirmed fault.
+    /// Collects the times and settings that decide which writes a store is allowed to lose.
+    ///
+    /// Returns nil if the case has no `rules` or no confirmed fault.
     private func allowedLoss(of store: String) -> AllowedLoss? {
-        guard let rules = record.rules, let injected = record.injected, let confirmed = record.confirmed
+        guard let rules = record.rules, let injectedAt = record.injected, let confirmedAt = record.confirmed
         else {
             return nil
         }
         // The store may lose the writes of this many seconds before the fault, usually those since its backup.
         let allowedSeconds = ledger.concededSeconds[store] ?? 0
-        let allowedSince = allowedSeconds > 0 ? injected - allowedSeconds : nil
-        let firstInFault = allWrites(to: store).first { $0.sent >= confirmed }
+        let allowedSince = allowedSeconds > 0 ? injectedAt - allowedSeconds : nil
+        let firstWriteAfterFault = allWrites(to: store).first { $0.sent >= confirmedAt }
+        // If the end of the section was not recorded, use the time at which the writes were read back.
+        let sectionEndedAt = record.followed ?? reading.moment
+        let mayLoseWritesAfterFault = rules.discards.contains(store)
         return AllowedLoss(
-            store: store, injected: injected, confirmed: confirmed,
-            followed: record.followed ?? reading.moment,
-            since: allowedSince, discards: rules.discards.contains(store), firstInFault: firstInFault)
+            store: store, injected: injectedAt, confirmed: confirmedAt, followed: sectionEndedAt,
+            since: allowedSince, discards: mayLoseWritesAfterFault, firstInFault: firstWriteAfterFault)
     }
 
     private func allWrites(to store: String) -> [WriteHistory.Write] {

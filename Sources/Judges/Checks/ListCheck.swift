@@ -8,39 +8,45 @@ enum ListCheck {
     static let emulatedOutage =
         "on emulated machines, which are slower than prod's, a long outage proves nothing"
 
-    /// Adds the checks of the stores to the verdict, and returns the objections to all checks that the verdict lists.
+    /// Returns the reasons why a case with a list of named checks, such as an applied change, does not pass.
+    ///
+    /// It first adds two checks to that list: `outage` (did writes stop for too long?) and `ledger` (are any lost?).
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let readings = LedgerCheck.all(in: record)
+        // The verdict shows the latest counts of writes. But only the first reading is judged here, because
+        // `BootCheck` judges the reading after the reboot.
         readings.last?.fill(&verdict)
         let accounts = readings.first?.accounts ?? []
-        // If the case stopped early, only some stores were read, so their outage and their writes are not judged here.
+        // Judging outages and lost writes needs a reading of all stores. A case that stopped early may lack some.
         let hasReadStoresNormally = readings.first?.reading.occasion == .recovered
         if hasReadStoresNormally, let doubt = addStoreChecks(for: accounts, of: record, to: &verdict) {
+            // The stores cannot be judged. That alone decides the result: the case is unproven.
             return [doubt]
         }
-        let doubtsUpToLedgerCheck = record.doubts.filter { !$0.isOfLaterPhase }
+        let doubtsOfEarlyPhases = record.doubts.filter { !$0.isOfLaterPhase }
         // If the change could not be applied, or left the lab unhealthy, report that cause and not the checks that it
         // broke.
         if let failure = record.change?.failure, record.earlyEnding == nil {
-            return [failure] + doubtsUpToLedgerCheck
+            return [failure] + doubtsOfEarlyPhases
         }
         let checks = verdict.checks ?? []
         return objections(toChecks: checks, of: record, hasDamagedWrites: accounts.hasDamagedWrites)
-            + doubtsUpToLedgerCheck
+            + doubtsOfEarlyPhases
     }
 
     static func success(of verdict: Verdict) -> String {
         verdict.checks?.count == 1 ? "its check holds" : "all \(verdict.checks?.count ?? 0) checks hold"
     }
 
-    /// Returns up to three objections: the case stopped early, some checks have failed, or nothing was checked.
+    /// Returns one objection for each of these problems: the case stopped early, checks failed, or nothing was checked.
     private static func objections(
         toChecks checks: [Verdict.Check], of record: CaseRecord, hasDamagedWrites: Bool
     )
         -> [Objection]
     {
         let problems = checks.filter { !$0.holds }.map(describeInOneLine)
-        // The verdict shows only one objection, so `reason` names both the early stop and the failed checks.
+        // A case can both stop early and have failed checks. Each problem gets an objection, but the verdict will show
+        // only one of them. So both objections get the same text, which names both problems.
         let reasonForStop = record.earlyEnding?.explanation ?? Explanation([])
         let reason = reasonForStop + Explanation(problems)
         var objections: [Objection] = []
@@ -50,7 +56,8 @@ enum ListCheck {
             objections.append(ending)
         }
         if !problems.isEmpty {
-            // A busy host can explain a timeout, but not a lost or damaged write.
+            // A failure that carries a timed-out wait is excused later if the host was busy during that wait. Lost or
+            // damaged writes must never be excused, so they get no wait.
             let timedOutWait = record.expiredCheck ?? record.earlyEnding?.wait
             objections.append(.failed(.check, reason, after: hasDamagedWrites ? nil : timedOutWait))
         }
@@ -118,13 +125,13 @@ enum ListCheck {
         accounts.compactMap(\.complaint).joined(separator: "; ")
     }
 
-    /// Records in the verdict for how long each store acknowledged no write.
-    ///
-    /// A store is left out if its client saw no outage and the time is within `allowed`. If any store never accepted
-    /// writes again, its outage has no length, and nothing is recorded.
+    /// Records in the verdict each store's longest gap between two acknowledged writes.
     private static func recordOutages(_ gaps: [Gap], allowed: Double, in verdict: inout Verdict) {
+        // An infinite gap means that a store never accepted writes again. Then nothing is recorded.
         guard gaps.allSatisfy(\.seconds.isFinite) else { return }
         var secondsByStore: [String: Double] = [:]
+        // Even a healthy store has short gaps between writes. So record a gap only if a write has failed, or if the
+        // gap is too long.
         for gap in gaps where gap.wasInterrupted || gap.seconds > allowed {
             secondsByStore[gap.store] = gap.seconds
         }

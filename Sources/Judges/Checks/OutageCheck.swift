@@ -26,7 +26,9 @@ enum OutageCheck: Check {
         return result
     }
 
-    /// Adds the length of each outage to the verdict, and also the limit if the user has set one with `--may-differ`.
+    /// Adds the length of each outage to the verdict.
+    ///
+    /// The user can allow a longer outage, as in `--may-differ 'outage: 2m'`. The verdict then shows that setting too.
     private static func report(_ outages: [Outage], of record: CaseRecord, in verdict: inout Verdict) {
         if let userLimit = record.declaredOutage {
             verdict.change?.insert(.init(.declared, "outage", "may last for \(userLimit.seconds.asTime)"))

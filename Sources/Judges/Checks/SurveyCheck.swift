@@ -91,16 +91,15 @@ struct SurveyCheck {
     /// The error of this survey's last quiet run; nil if there is none, or if it is ignored.
     private var errorOfQuietRun: String? {
         guard let lastRun = reading.quietRuns.last else { return nil }
-        // The user sets `skipRestart` for a lab that may not survive a reboot. There, a quiet run with a reboot may
-        // fail every time. Ignore its error, or every failed case would be reported as unproven.
+        // If a quiet run ends with an error, a failed case becomes unproven. But `skipRestart` marks a lab that may
+        // not survive a reboot, where a quiet run with a reboot may always end with an error. So ignore that error.
         if rules.skipRestart != nil, lastRun.plan.restarts { return nil }
         return lastRun.doubt
     }
 
-    /// Returns a sentence that names the section's HTTP request (such as a `curl`) that probably caused the
-    /// differences.
+    /// A list of at most one sentence, which names the HTTP request that probably caused the differences.
     ///
-    /// The list is empty if no request is suspected.
+    /// The request is one that the runbook's section sends, for example with `curl`.
     private var likelyCauses: [String] {
         let words = "the likely cause is the request at"
         if all.isHarmedByRequests, let request = survey.plainRequests.last {
@@ -108,8 +107,8 @@ struct SurveyCheck {
         }
         var unrepeatedRequests = survey.otherRequests
         if quietRuns.contains(where: \.lacksRequest) { unrepeatedRequests += survey.plainRequests }
-        // If no quiet run has repeated a request, its normal effects look like damage. It is suspected only if values
-        // have changed, such as a counter of visits, and no data is missing.
+        // An HTTP request in the section may change a value, such as a counter of visits. If no quiet run could repeat
+        // the request, that new value looks like damage. So name the request, unless data is missing too.
         guard counted.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
         return ["\(words) \(request), which a quiet run cannot repeat"]
     }
@@ -156,7 +155,11 @@ struct SurveyCheck {
     private var warnedItems: [String]? {
         let hasFindings = !counted.differences.isEmpty || !counted.unseen.isEmpty
         if rules.areEnforced, hasFindings { return nil }
-        return (all.differences + all.unseen + all.tolerated + all.excused).labels
+        // `all` is judged by the strictest rules. This manifest's rules have raised no objection, so anything that the
+        // strictest rules find is only a warning.
+        let findingsOfStrictestRules = all.differences + all.unseen
+        let harmlessLosses = all.tolerated + all.excused
+        return (findingsOfStrictestRules + harmlessLosses).labels
     }
 
     /// For the label of each crontab, CronJob and timer, the number of jobs that it holds.
@@ -174,7 +177,7 @@ struct SurveyCheck {
     /// - Parameter isFirstReading: Whether this is the survey right after the recovery. Only that survey adds warnings.
     func fill(_ verdict: inout Verdict, isFirstReading: Bool) {
         let destruction = self.destruction
-        verdict.survey = summary(including: destruction)
+        verdict.survey = summaryWithDamage(destruction)
         var words = SurveyWords(caseName: verdict.case, rules: rules, all: all, counted: counted)
         words.neverDestroyed = destruction?.neverDestroyed ?? [:]
         if isFirstReading, !words.warnings.isEmpty {
@@ -185,12 +188,14 @@ struct SurveyCheck {
     }
 
     /// Returns the `survey` part of the verdict, including what the fault has damaged and whether that is restored.
-    private func summary(including destruction: Destruction?) -> Verdict.Survey {
+    private func summaryWithDamage(_ destruction: Destruction?) -> Verdict.Survey {
         var report = summary
         if rules.areEnforced {
+            // There is one entry for each damaged server, database or folder. Its `state` says whether it is restored.
             let damagedItems = all.accounts.map(Verdict.Survey.Hit.init)
-            let uncheckedItems = all.unseen.map(\.words)
-            report.account(for: damagedItems, notSeen: uncheckedItems)
+            let descriptionsOfUncheckedItems = all.unseen.map(\.words)
+            // Save both lists in the report.
+            report.account(for: damagedItems, notSeen: descriptionsOfUncheckedItems)
         }
         if let destruction {
             report.destroyed = destruction.whole
@@ -199,9 +204,10 @@ struct SurveyCheck {
         return report
     }
 
-    /// The data that the fault has destroyed.
+    /// The data that this case's fault has destroyed, and related data that no case ever destroys.
     ///
-    /// It is nil if data is not compared, or if the faults' targets are unknown.
+    /// To find the second kind, we must know what the faults of all other cases damage. The value is nil if that is
+    /// unknown, if the targets of this case's fault are unknown, or if data is not compared.
     private var destruction: Destruction? {
         guard rules.areEnforced, record.surveysData else { return nil }
         guard let ownTargets = rules.targets, let otherTargets = rules.targetsOfOthers else { return nil }

@@ -21,12 +21,13 @@ struct SurveyWords {
     ///
     /// - Parameters:
     ///   - unread: Descriptions of the things that the survey did not read.
-    ///   - isFirstReading: Whether this is the survey right after the recovery. Only that one gets the note on empty data.
+    ///   - isFirstReading: Whether this is the survey right after the recovery.
     func notes(unread: [String], isFirstReading: Bool) -> [String] {
         var notes = sentence("The survey did not read", unread)
         notes += sentence("These are so large that only counts or sizes were compared", counted.onlyCounted)
         // The remaining notes matter only if a difference can fail the case.
         guard rules.areEnforced else { return notes }
+        // Restoring empty data proves nothing, so tell the user. It is enough to say that for the first survey.
         if isFirstReading {
             notes += sentence(
                 "The fault destroyed only data that was empty before the case", all.emptyData,

@@ -67,12 +67,15 @@ struct WithheldChange {
         return safe
     }
 
-    /// Returns an explanation that cannot quote the backup; nil if only a general reason may be shown.
+    /// Returns a version of the objection's explanation that is safe to show; nil if there is none.
+    ///
+    /// This lab was restored from a backup of production. So the full explanation could reveal private data.
     private func safeExplanation(of objection: Objection, failedCheck: Verdict.Check?) -> Explanation? {
         switch objection.cause {
         case .survey: explanation("data is lost", listing: .lost)
         case .notSeen: explanation("it is not known whether data is lost", listing: .notSeen)
         case .check: failedCheck.map { Explanation(["\($0.name): \($0.seen)"]) }
+        // The cause `.backup` means that the check of the scheduled jobs has objected.
         case .backup: objection.withoutOutput
         case .restart: "the change does not survive a boot"
         case .notApplied, .memoryLimit, .outage: objection.explanation

@@ -17,7 +17,9 @@ package struct CaseRecord: Codable, Sendable {
         /// Whether the lab recovers by itself, so that the section only confirms the recovery.
         package var healsItself = false
         package var hasBegun = false
-        /// Whether the section was followed to its end, or the recovery was left to a person.
+        /// Whether the operator has reached the end of the section.
+        ///
+        /// It is also true if a person recovers the lab by hand, although the section is not run then.
         package var isFollowed = false
         package var hasSucceededStep = false
         /// The time that a person would have taken for the manual steps.
@@ -45,9 +47,9 @@ package struct CaseRecord: Codable, Sendable {
         package var down: [String] = []
         /// Whether the case had to wait, to see if a service crashes again.
         package var didWait = false
-        /// Whether an entry in ``stillDying`` makes the case unproven.
+        /// Whether the case is unproven if a service was already crashing before the fault, and still crashes.
         ///
-        /// If false, the entry only adds a note.
+        /// If false, such a service only gets a note in the verdict.
         package var mustBeginCalm = false
     }
 

@@ -9,7 +9,9 @@ package struct ChangeRecord: Codable, Sendable {
     package var isEnforced: Bool
     /// For each drill, by its name, the paths, databases and machines that its faults damage.
     let drills: [String: Targets]
-    /// Like ``drills``, but for the drills that restore a real backup of production.
+    /// For each drill that restores a backup of production, by its name, the data that its faults damage.
+    ///
+    /// The verdict uses this to name the drills that can test the change on production's data.
     package var realBackupDrills: [String: Targets]?
     /// The number of files that differ from the base.
     let fileCount: Int

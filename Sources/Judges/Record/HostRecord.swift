@@ -35,7 +35,8 @@ package struct HostRecord: Codable, Sendable {
     ///
     /// The replacement names the host's problem, and makes the case unproven instead of failed.
     func excusing(_ objections: [Objection], ofDrill isDrill: Bool) -> [Objection] {
-        // A case in which a machine was stopped proves nothing, even if no check has objected.
+        // `stop` is set if the drill had to stop a machine to protect the host's disk. That was not part of the case,
+        // so the case proves nothing, even if no check has objected.
         if let reasonForStop = stop { return [.unproven(.host, Explanation([reasonForStop]))] }
         // A killed machine or a full disk can explain any objection. But a case without objections still passes.
         if let hostProblem = harm, !objections.isEmpty { return [blamingHost(hostProblem, for: objections)] }
@@ -52,8 +53,8 @@ package struct HostRecord: Codable, Sendable {
             "this host slept for \(seconds.asTime) in the middle of the drill, so the drill "
             + "proves nothing: keep the host awake and drill again"
         let objectionToSleep = blamingHost(words, for: objections)
-        // For a case that is not a drill, such as a change, the host's sleep may explain any objection. For example, it
-        // can make an outage look too long.
+        // The host computer was suspended during the case. A change is judged by a list of checks, some of which
+        // measure time. So for any case that is not a drill, the suspension replaces all other objections.
         guard isDrill else { return [objectionToSleep] }
         // In a drill, sleep can explain a timeout, but not a wrong command or a lost write.
         let withoutTimeouts = objections.filter { $0.wait == nil }
@@ -86,8 +87,8 @@ package struct HostRecord: Codable, Sendable {
         let pausedSeconds = secondsLost(to: pauses, during: wait)
         let busySeconds = secondsLost(to: slowdowns, during: wait)
         let lostSeconds = pausedSeconds + busySeconds
-        // The host is blamed only if it took at least as much time as the wait was short of (`lacking`). A delay of
-        // less than one second never counts.
+        // `wait.lacking` is how many more seconds the case would have needed. Blame the host only if its delays have
+        // cost the case at least that many seconds, and at least one second.
         guard lostSeconds >= max(wait.lacking, 1) else { return nil }
         let state = pausedSeconds > busySeconds ? "suspended or paused" : "busy with other work"
         let waitedSeconds = wait.span.upperBound - wait.span.lowerBound

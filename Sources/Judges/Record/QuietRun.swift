@@ -36,10 +36,9 @@ package struct QuietRun: Codable, Sendable {
             lengths.first { Double($0) >= seconds } ?? lengths[lengths.count - 1]
         }
 
-        /// The plans whose results one run of this plan gives, ending with this plan itself.
+        /// The shorter quiet runs that are contained in this one, followed by this one itself.
         ///
-        /// For example, a run of 30 s is also surveyed after 0 s and after 10 s. So it gives the results of three
-        /// plans.
+        /// For example, a run of 30 s is also surveyed after 0 s and after 10 s. So it has three stages.
         package var stages: [Plan] {
             /// Returns a copy of this plan that has the given restart and length.
             func stage(restarts: Bool, seconds: Int) -> Plan {
@@ -77,7 +76,9 @@ package struct QuietRun: Codable, Sendable {
     ///
     /// After an error, ``churn`` may lack some of the things that change by themselves.
     package let doubt: String?
-    /// Whether the run failed to repeat one of the HTTP requests that the case's section sends.
+    /// Whether an HTTP request in this run ended with an error.
+    ///
+    /// A quiet run does not follow the section, but may send the section's HTTP GET requests to see what they change.
     package var lacksRequest = false
     /// The probes and systemd units that failed after this run's reboot; nil unless they made the run fail.
     package var failedAtBoot: Set<String>?

@@ -114,7 +114,8 @@ package struct SurveyRecord: Codable, Sendable {
         guard let after = readings.first?.after else { return false }
         let comparison = compare(after, at: 0, by: rules)
         guard !alreadyFailsCase(comparison) else { return false }
-        // The set-up has changed even if the user has allowed that change with `mayDiffer`.
+        // `declared` lists the differences that the user has allowed with `mayDiffer`. An allowed difference in a
+        // setting or an account can still break a backup job or a service, so it needs the same tests.
         let allowedFindings = comparison.declared
         if allowedFindings.contains(where: Self.isChangeOfSetUp) { return true }
         return SetUpChange(from: before, to: after, churn: churn(for: after, at: 0)).altersTheLab
@@ -208,26 +209,27 @@ package struct SurveyRecord: Codable, Sendable {
         -> SurveyComparison
     {
         let allRuns = quietRuns(for: after, at: index)
-        // Some quiet runs repeat the section's HTTP requests. `strict` leaves those runs out, and `lenient` uses them.
+        // A quiet run does not follow the section, but it may send the section's HTTP GET requests to see what they
+        // change. So compare twice: first without the help of such runs, and then with it.
         let runsWithoutRequests = allRuns.filter { !$0.plan.repeatsRequests }
-        let strict = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
-        guard allRuns.contains(where: \.plan.repeatsRequests) else { return strict }
-        let lenient = compare(after, at: index, by: rules, churn: allRuns.churn)
-        // A quiet run that repeats a harmful HTTP request of the section suffers the same damage, and would excuse it.
-        // So `lenient` is accepted only if it excuses no more than a few table cells, such as a counter of visits.
-        return strict.explained(by: lenient)
+        let withoutRequests = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
+        guard allRuns.contains(where: \.plan.repeatsRequests) else { return withoutRequests }
+        let withRequests = compare(after, at: index, by: rules, churn: allRuns.churn)
+        // If an HTTP request of the section destroys data, a quiet run that sends it shows the same damage. That must
+        // not excuse the damage. So requests can explain only a few changed table cells, such as a counter of visits.
+        return withoutRequests.explained(by: withRequests)
     }
 
-    /// Compares a survey with the first survey, and ignores `churn`, which is what changes by itself.
+    /// Compares a survey with the first survey, and ignores the differences that `churn` lists as normal.
     ///
-    /// A change must keep only the data. A recovery must keep the settings too.
+    /// After `drillctl apply`, only the data is compared. After a recovery, the settings are compared too.
     ///
     /// - Parameter index: The position of the survey in ``readings``; 0 is right after the change or the recovery.
     private func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules, churn: Churn)
         -> SurveyComparison
     {
         let isLaterSurvey = index > 0
-        // `origins` is set only if the case is an applied change. Then only the data is compared.
+        // `origins` is set only if the case is an applied change.
         if let origins {
             var kept = KeptData(from: before, to: after, origins: origins, churn: churn)
             if isLaterSurvey { addServicesIfRebooted(by: after, to: &kept, churn: churn) }
@@ -235,6 +237,7 @@ package struct SurveyRecord: Codable, Sendable {
         }
         var history = history
         history.destroyed = rules.destroyed
+        // The backup jobs may run between the survey right after the recovery and a later survey.
         history.isBackedUpAgain = isLaterSurvey
         return SurveyComparison(
             from: before, to: after, churn: churn, allowing: rules.mayDiffer, baselines: rules.baselines,
