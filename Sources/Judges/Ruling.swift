@@ -104,14 +104,17 @@ package enum Ruling {
         if let change = ChangeCheck(judged) {
             change.fill(&verdict)
             let objections = commonObjections(to: judged, filling: &verdict)
-            // If the case has tried to revert the change and has failed, warn that a revert is not enough.
-            return change.namingWayBack(in: objections, of: verdict)
+            // Some cases apply the change and then revert it. If such a case fails, its failures also say that a
+            // restore is the only way back.
+            let objectionsWithAdvice = change.namingWayBack(in: objections, of: verdict)
+            return objectionsWithAdvice
         }
         let objections = commonObjections(to: judged, filling: &verdict)
-        // The last check asks whether the runbook's section has recovered the lab in time. Only a drill runs a section.
         guard judged.record.isDrill else { return objections }
-        noteSecondFailure(among: objections, in: &verdict)
-        return objections + CourseCheck.objections(to: judged.record)
+        noteFailureBesidesSurvey(among: objections, in: &verdict)
+        // Only a drill runs a section of the runbook. `CourseCheck` asks whether the section recovered the lab in time.
+        let objectionsToSection = CourseCheck.objections(to: judged.record)
+        return objections + objectionsToSection
     }
 
     /// Runs the checks that every kind of case gets, and returns their objections with the most useful first.
@@ -131,7 +134,7 @@ package enum Ruling {
     ///
     /// A case continues after it finds a difference, because a quiet run may later show that the difference is
     /// harmless. So the case can fail a second time.
-    private static func noteSecondFailure(among objections: [Objection], in verdict: inout Verdict) {
+    private static func noteFailureBesidesSurvey(among objections: [Objection], in verdict: inout Verdict) {
         guard objections.gravest?.cause == .survey else { return }
         let otherFailure = objections.first { $0.result == .failed && $0.cause != .survey }
         if let otherFailure { verdict.note("Also, \(otherFailure.reason).") }
@@ -197,10 +200,12 @@ package enum Ruling {
             return change.objections(among: all, filling: &verdict)
         }
         verdict.checks = verdict.checks?.map { check in
-            // The text of a failed check is a copy of its objection's reason, so it must be replaced too.
+            // A failed check repeats its objection's `finding`, which may quote private data. Give the check the
+            // version of that text without the private data.
             let objection = all.first { objection in objection.finding == check.seen }
             guard let objection else { return check }
-            return Verdict.Check(name: check.name, holds: check.holds, seen: objection.withheld.finding)
+            let safeText = objection.withheld.finding
+            return Verdict.Check(name: check.name, holds: check.holds, seen: safeText)
         }
         return all.map(\.withheld)
     }
@@ -214,6 +219,7 @@ package enum Ruling {
         besides usedEntries: [String], of judged: JudgedCase, in verdict: inout Verdict
     ) {
         guard let rules = judged.record.rules, rules.areEnforced, !judged.surveys.isEmpty else { return }
+        // The review of an OpenTofu plan runs earlier, and saves the entries that it has used in the draft verdict.
         let usedByOpenTofuPlans = judged.record.draft.change?.mayDiffer ?? []
         let unusedEntries = rules.mayDiffer.filter {
             !usedEntries.contains($0) && !usedByOpenTofuPlans.contains($0)
@@ -224,8 +230,8 @@ package enum Ruling {
             }
             return
         }
-        // Warn only after a normal, complete run. A bad night or an incomplete run may skip the data that an entry
-        // names.
+        // Warn about unused `mayDiffer` entries only after a normal, complete run. In any other run, even a needed
+        // entry can match nothing.
         let isMainCase = verdict.badNight == nil
         guard isMainCase, wasComparedInFull(judged) else { return }
         for entry in unusedEntries {
