@@ -4,9 +4,9 @@ package struct BootLosses: Codable, Sendable, Equatable {
     ///
     /// Such a service may be missing after a recovery, but only if its machine has booted during the case.
     package private(set) var neverStarted: Set<String> = []
-    /// The labels of the services that should start at boot, but were not running yet.
+    /// The labels of the services that are set up to start at boot, but did not run in the survey after the boot.
     ///
-    /// They may only be slow, so they must still run after a recovery.
+    /// Perhaps they are just slow to start. So a case gets no excuse if one of them is missing after the recovery.
     package private(set) var late: [String] = []
 
     init() {}
@@ -16,8 +16,8 @@ package struct BootLosses: Codable, Sendable, Equatable {
         let missing = Self.missingServices(from: running, to: booted)
         let enabledUnits = running.items(.unit).filter { $0.states.contains(.startsAtBoot) }
         let enabledLabels = Set(enabledUnits.map(\.label))
-        // The order matters. Whether a port or a server should start depends on the units and containers, so they come
-        // first.
+        // Units and containers come first. For a port or a server, `shouldStart` looks at the services that this loop
+        // has already put into `neverStarted`.
         for kind in [LabSurvey.Kind.unit, .timer, .container, .workload, .port, .server] {
             for service in missing where service.kind == kind {
                 if shouldStart(service, enabledUnits: enabledLabels) {
@@ -57,14 +57,15 @@ package struct BootLosses: Codable, Sendable, Equatable {
         case .container:
             return ["always", "unless-stopped"].contains(service.facts["restart policy"])
         case .port:
-            // A port should open if its unit is enabled.
+            // A port should open at boot if its systemd unit starts at boot.
             let unit = "\(place): unit \(service.about["unit"] ?? "")"
-            // The port may belong to a container. So do not expect it if a container of this machine never starts.
+            // But a unit such as Docker opens ports for containers. If any container of this machine does not start at
+            // boot, this may be its port, which then stays closed.
             let hasStoppedContainer = neverStarted.contains { $0.hasPrefix("\(place): container") }
             return enabledUnits.contains(unit) && !hasStoppedContainer
         default:
-            // A server or a workload may depend on any service of its machine. Expect it only if all those services
-            // start.
+            // A database server or a workload may need any other service on the same machine. So it should start at
+            // boot only if none of those services is in `neverStarted`.
             let hasStoppedService = neverStarted.contains { $0.hasPrefix("\(place): ") }
             return !hasStoppedService
         }
@@ -86,9 +87,10 @@ package struct BootLosses: Codable, Sendable, Equatable {
     func excuses(_ item: LabSurvey.Item) -> Bool {
         guard !neverStarted.isEmpty else { return false }
         if neverStarted.contains(item.label) { return true }
-        // If a database server is down, its tables cannot be read and may be missing. But its files must still be on
-        // disk.
-        guard !item.hasFileMetadata, let server = item.server else { return false }
+        // A stopped database server explains why its tables are missing from a survey. It does not explain missing
+        // files, because a survey reads those from the disk.
+        let isFileOrFolder = item.hasFileMetadata
+        guard !isFileOrFolder, let server = item.server else { return false }
         return neverStarted.contains(server)
     }
 }

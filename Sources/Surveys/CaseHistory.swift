@@ -1,6 +1,7 @@
 /// What a drill records while a case runs, such as the machines that the fault has destroyed.
 ///
-/// Its three surveys list only the machines that answered and the metadata of files, such as their sizes.
+/// Besides the two full surveys, a drill takes quick ones: ``afterBackup``, ``beforeFault`` and ``afterFault``. A quick
+/// survey reads the metadata of files, such as their sizes, and not their content. It skips unreachable machines.
 package struct CaseHistory: Codable, Sendable {
     /// The metadata of the files just after the case has taken its backup.
     package var afterBackup = LabSurvey()

@@ -4,7 +4,9 @@ struct Cells {
     ///
     /// In a survey for `drillctl apply`, a cell with an empty string has this checksum too.
     static let null: UInt32 = 0xD202_EF8D
-    /// The value of `cells[row]` if only one column is selected, and the row's cell in that column is ``null``.
+    /// The checksum that the subscript returns for a row that consists of a single ``null`` cell.
+    ///
+    /// It differs from ``null``, because the subscript multiplies by `prime` after each cell.
     static let empty = null &* prime
     private static let prime: UInt32 = 0x0100_0193
 

@@ -12,23 +12,22 @@ extension Churn {
     struct Changes: Codable, Sendable, Equatable {
         /// The properties of the item that are not compared at all, such as its size or its content.
         var aspects: Set<Aspect> = []
-        /// The checksums of the rows that no quiet run has changed or deleted.
+        /// If quiet runs have changed or deleted some rows, the checksums of all the other rows; otherwise nil.
         ///
-        /// It is nil if no row has changed, or if the changes are recorded for single cells in ``updatedKeys``.
+        /// It is also nil if the exact cells that changed are known. ``updatedKeys`` then describes those cells.
         var lastingRows: Checksums?
         /// The checksums of the rows that quiet runs have changed or deleted.
         ///
         /// The set has a separate list for each quiet run. This shows whether the same rows change each time.
         var replacedRows: Set<Checksums>?
-        /// The keys of the rows that have stayed while quiet runs deleted other rows; nil if no row was deleted.
+        /// If quiet runs have deleted some rows, the ids of the rows that were never deleted; otherwise nil.
         ///
-        /// The dictionary maps the names of the key columns, such as `["id"]`, to the checksums of the values in those
-        /// columns.
+        /// Losing one of these rows is a real loss. For example, the entry for `["id"]` has the checksums of their
+        /// values in the column `id`.
         var lastingKeys: [[String]: Checksums]?
         /// For each column, the rows in which quiet runs have updated that column; nil if no update was found.
         ///
-        /// A row is identified by the checksum of its key, such as its id. The set has a separate list for each quiet
-        /// run.
+        /// Each `Checksums` value comes from one quiet run. It has one checksum for the id of each updated row.
         var updatedKeys: [Column: Set<Checksums>]?
     }
 }
@@ -62,12 +61,14 @@ extension Churn.Changes {
         if !hasFoundUpdatedCells { learnRows(from: oldRows, to: newRows) }
     }
 
-    /// Sorts the old rows into ``lastingRows`` and ``replacedRows``, if any row has changed.
+    /// Records which old rows one quiet run has changed or deleted, and which it has left alone.
     private mutating func learnRows(from oldRows: Checksums, to newRows: Checksums) {
-        let (shared, missing) = oldRows.split(by: newRows)
-        guard !missing.values.isEmpty else { return }
-        lastingRows = shared
-        replacedRows = [missing]
+        let (unchangedRows, changedRows) = oldRows.split(by: newRows)
+        // If no row has changed, record nothing. All rows are then compared as usual.
+        guard !changedRows.values.isEmpty else { return }
+        lastingRows = unchangedRows
+        // This set has one element for each quiet run.
+        replacedRows = [changedRows]
     }
 
     /// If a quiet run has deleted rows of a table, records the keys of the rows that have stayed.

@@ -3,12 +3,13 @@
 /// These changes are left out of a comparison, but as narrowly as possible. For example, one cell is left out and not
 /// its whole column. If some rows or files come and go, the rows and files that stay are still compared.
 package struct Churn: Codable, Sendable, Equatable {
-    /// The files that stay in a folder while a healthy lab writes there, as a database does in its data folder.
+    /// How a healthy lab writes to one folder, described by the files that it leaves alone.
     ///
-    /// The sets contain file names. The empty name `""` stands for the item itself, which is the folder or a single
-    /// file.
+    /// For example, a database keeps replacing some files in its data folder, but never deletes the others.
     struct Motion: Codable, Sendable, Equatable {
-        /// The files that were neither deleted nor created again.
+        /// The names of the files that were neither deleted nor created again.
+        ///
+        /// The empty name `""` means the surveyed item itself, which is a folder or a single file.
         var staying: Set<String>
         /// The files in ``staying`` that nothing has written to.
         var untouched: Set<String>
@@ -23,9 +24,10 @@ package struct Churn: Codable, Sendable, Equatable {
 
     /// The parts of each item that change by themselves, by the item's id.
     private(set) var changes: [String: Changes] = [:]
-    /// For each group of items that has lost a member in a quiet run, the names of the members that have stayed.
+    /// For each folder from which a quiet run has deleted files, the names of the files that were not deleted.
     ///
-    /// For example, the group is the files of one folder. The key is the group's ``LabSurvey/Item/family``.
+    /// Only the loss of these files is reported, because the others come and go by themselves. Items such as tables are
+    /// grouped in the same way, by their ``LabSurvey/Item/family``.
     private var lastingNames: [String: Set<String>] = [:]
     /// What the quiet runs did to each file or folder, by its id.
     ///
@@ -63,8 +65,8 @@ package struct Churn: Codable, Sendable, Equatable {
     /// `first` is taken at the start, `running` after the clients have written, and `booted` after the reboot.
     package init(from first: LabSurvey, running: LabSurvey, booted: LabSurvey) {
         let losses = BootLosses(from: running, to: booted)
-        // Add the services that did not start to the last survey. Without them, it would look as if they come and go by
-        // themselves, and no later comparison would report their loss.
+        // Whatever disappears in a quiet run is ignored in later comparisons. That must not happen to a service that
+        // has failed to start. So put those services back into the survey `booted`.
         let missingServices = LabSurvey(items: running.items.filter(losses.includes))
         let bootedWithAllServices = LabSurvey(joining: [missingServices, booted])
         self.init(from: first, to: bootedWithAllServices)
@@ -96,7 +98,7 @@ package struct Churn: Codable, Sendable, Equatable {
             if itemChanges != Changes() { changes[id] = itemChanges }
         }
         if let oldTrace = old.trace, let newTrace = new.trace {
-            learnMotion(of: id, from: oldTrace, to: newTrace)
+            learnWrittenFiles(of: id, from: oldTrace, to: newTrace)
         }
     }
 
@@ -111,28 +113,30 @@ package struct Churn: Codable, Sendable, Equatable {
         }
     }
 
-    /// Records which files of a folder stayed while a quiet run wrote to that folder.
+    /// If a quiet run has written to a file or a folder, records which files it did not replace or edit.
     ///
-    /// A trace is the file system's metadata of the folder, or of a single file. If nothing was written, nothing is
-    /// recorded.
-    private mutating func learnMotion(of id: String, from oldTrace: Trace, to newTrace: Trace) {
-        let replaced = oldTrace.replaced(by: newTrace)
-        let touched = oldTrace.touched(by: newTrace)
-        let wasWritten = !replaced.isEmpty || !touched.isEmpty || oldTrace.written != newTrace.written
+    /// The two traces are the file system's metadata of that item, from before and after the run.
+    private mutating func learnWrittenFiles(of id: String, from oldTrace: Trace, to newTrace: Trace) {
+        let deletedOrReplaced = oldTrace.replaced(by: newTrace)
+        let edited = oldTrace.touched(by: newTrace)
+        let wasWritten = !deletedOrReplaced.isEmpty || !edited.isEmpty || oldTrace.written != newTrace.written
         guard wasWritten else { return }
-        let staying = oldTrace.names.subtracting(replaced)
-        motions[id] = Motion(staying: staying, untouched: staying.subtracting(touched))
+        let survivors = oldTrace.names.subtracting(deletedOrReplaced)
+        let uneditedSurvivors = survivors.subtracting(edited)
+        motions[id] = Motion(staying: survivors, untouched: uneditedSurvivors)
     }
 
     /// Adds the changes from another quiet run of the same lab; neither order nor repetition matters.
-    ///
-    /// Something counts as changing if it has changed in either run. It counts as staying only if it has stayed in both.
     package mutating func add(_ other: Churn) {
+        // Keep what has changed in either run.
         changes.merge(other.changes) { existing, new in existing.adding(new) }
+        // `lastingNames` and `motions` list what a run has left alone. Keep only what both runs have left alone.
         lastingNames.merge(other.lastingNames) { existing, new in existing.intersection(new) }
         motions.merge(other.motions) { existing, new in existing.intersection(new) }
+        // Keep what has appeared or grown in either run.
         added.formUnion(other.added)
         if let otherGrown = other.grown { grown = otherGrown.union(grown ?? []) }
+        // `isMeasured` is true or nil, and never false. So this works like "or".
         isMeasured = isMeasured ?? other.isMeasured
         boot.add(other.boot)
     }
@@ -142,8 +146,9 @@ package struct Churn: Codable, Sendable, Equatable {
     /// The quiet runs saw only the lab's test data. So a difference in the restored data must not be ignored.
     package mutating func forget(_ restored: RestoredData) {
         for id in restored.ids { changes[id] = nil }
-        // A restored file must not disappear, even if other files in its folder come and go.
-        for (family, names) in restored.names { lastingNames[family]?.formUnion(names) }
+        // In a folder whose files come and go, a missing file is reported only if it is in `lastingNames`. The loss of
+        // a restored file must always be reported, so add the restored files there.
+        for (folder, names) in restored.names { lastingNames[folder]?.formUnion(names) }
     }
 
     func hasGrown(_ item: LabSurvey.Item) -> Bool { grown?.contains(item.id) == true }
@@ -153,9 +158,11 @@ package struct Churn: Codable, Sendable, Equatable {
     /// Everything inside a folder that comes and goes counts too.
     func isPassing(_ item: LabSurvey.Item) -> Bool {
         guard !lastingNames.isEmpty else { return false }
-        // A folder is in `lastingNames` if files vanished from it in a quiet run. Only its listed files are permanent.
-        if let namesThatStayed = lastingNames[item.family], !namesThatStayed.contains(item.name) {
-            return true
+        // If quiet runs have deleted files from the item's folder, only the files that survived them are permanent.
+        // Any other file in that folder is taken to be temporary.
+        if let permanentNames = lastingNames[item.family] {
+            let isTemporary = !permanentNames.contains(item.name)
+            if isTemporary { return true }
         }
         guard let folder = Self.folder(around: item) else { return false }
         return isPassing(folder)

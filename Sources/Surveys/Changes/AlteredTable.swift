@@ -53,8 +53,8 @@ struct AlteredTable: Sendable {
     var isOnlyCounted: Bool {
         guard (old.count ?? 0) > 0, new.count != nil, old.columns != new.columns else { return false }
         let areCellsUnknown = old.cells == nil || new.cells == nil
-        // For some large tables, the later survey computes checksums that can be compared with the old ones.
-        // It then sets `about["rows"]`.
+        // The survey can sometimes compute a large table's row checksums from only the old columns, so that they still
+        // match the old checksums. It marks such a table with the note `"rows": "as before"`.
         let hasComparableChecksums = new.about["rows"] != nil
         return areCellsUnknown && !hasComparableChecksums
     }
@@ -105,11 +105,12 @@ struct AlteredTable: Sendable {
     /// A database adds new columns at the end. So if `(fax, id)` becomes `(email, id)`, then `fax` was renamed. If
     /// `(id, fax)` becomes `(id, email)`, then `fax` may have been dropped.
     private func positionShowsRename(at index: Int) -> Bool {
-        // Use the position only if the database has no column ids. With ids, the caller has already found each rename.
+        // Column ids show a rename for certain. So guess from the order of the columns only if there are no ids.
         guard old.columnIDs == nil, let oldColumns = old.columns, let newColumns = new.columns else {
             return false
         }
-        return newColumns[index...].contains { oldColumns.contains($0) }
+        let isFollowedByOldColumn = newColumns[index...].contains { oldColumns.contains($0) }
+        return isFollowedByOldColumn
     }
 
     /// Whether `other` is a partition of this table, or of this table's topmost parent.

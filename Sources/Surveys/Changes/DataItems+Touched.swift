@@ -43,8 +43,8 @@ private struct ReachOfChange {
     /// Returns the ids of the database servers with a server-wide change, such as a new role.
     private static func idsOfServers(changedAsAWholeBy items: [Item]) -> Set<String> {
         let itemsOutsideDatabases = items.filter { $0.parentID == nil && $0.kind != .database }
-        // A role names its server in `server`. If the changed item is the server itself, use its own id.
-        return Set(itemsOutsideDatabases.map { $0.server ?? $0.id })
+        // An item such as a database user has its server's id in `server`. For the server itself, use its own id.
+        return Set(itemsOutsideDatabases.map { item in item.server ?? item.id })
     }
 
     /// Whether the change may have affected a database, a volume or a data folder.

@@ -52,15 +52,16 @@ package struct DataItems: Sendable {
 
     /// Returns the databases, volumes and folders that contain the user's data.
     private static func dataParts(in survey: LabSurvey, origins: Origins) -> [LabData.Part] {
-        var namedByFaults = origins.drilled
-        // Ignore faults that name a whole machine. They do not tell which of its folders have data.
-        namedByFaults.machines = []
+        // `drilled` lists what the faults of the drills damage. A whole machine does not tell which folders have data.
+        var damagedByDrills = origins.drilled
+        damagedByDrills.machines = []
+        // Here, "the base" means the built-in cluster. The folders of its own programs contain no data of the user.
+        let foldersOfBuiltInCluster = origins.ofTheBase
         return LabData(in: survey, newBackups: origins.backups).parts.filter { part in
-            let isOfBuiltInCluster = part.isAmong(origins.ofTheBase)
-            guard !isOfBuiltInCluster else { return false }
+            guard !part.isAmong(foldersOfBuiltInCluster) else { return false }
             // A folder that no service uses counts as data only if a drill damages it, which shows that the user cares
             // about it.
-            return !part.isUnused || namedByFaults.touches(part)
+            return !part.isUnused || damagedByDrills.touches(part)
         }
     }
 
@@ -79,10 +80,13 @@ package struct DataItems: Sendable {
             let isEasyToCreateAgain = item.worth == .none
             return !isEasyToCreateAgain
         case .secret:
-            // A Kubernetes Secret is data only if it has a generated value, such as a password that is not in Git.
-            return isInServer || !origins.generatedWords(of: item).isEmpty
+            // A secret in a server such as Vault is always data.
+            if isInServer { return true }
+            // A Kubernetes Secret is data only if it has a value that is not in Git, such as a random password.
+            return !origins.generatedWords(of: item).isEmpty
         case .definition:
-            // Only a key that Vault has generated is data. Other definitions are settings.
+            // Most items of this kind are settings, such as a database function or a Kubernetes Service. The exception
+            // is a key that Vault has generated, because nobody can create the same key again.
             return !item.keysOfVault.isEmpty
         default:
             return dataFileIDs.contains(item.id)
@@ -92,7 +96,7 @@ package struct DataItems: Sendable {
 
 extension LabSurvey.Item {
     /// Whether this is a file or a folder in which a database server stores its data.
-    var isStorageOfServer: Bool { isWhole && server != nil }
+    var isStorageOfServer: Bool { isRewrittenByProgram && server != nil }
 
     /// Whether this item is a Kubernetes Secret.
     ///

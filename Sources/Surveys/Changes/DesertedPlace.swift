@@ -57,10 +57,11 @@ private struct Search {
             let root = files[0].root
             guard [.volume, .folder].contains(root.kind) else { continue }
             guard later[root.id] == nil, !after.mayLack(root, unlike: before) else { continue }
-            // A missing plain folder is really gone. A missing volume may still exist, because a survey reads only the
-            // volumes that a container mounts.
+            // A survey finds a volume or a mounted folder through its container. So if one is missing, it may only be
+            // unmounted. Outside the data folders, a survey searches the disk itself, so a missing folder is gone.
+            let isCertainlyGone = root.isOutsideDataFolders
             let change: ItemChange =
-                root.isOutsideDataFolders ? .gone : .leftBehind("is gone, or no container mounts it")
+                isCertainlyGone ? .gone : .leftBehind("is gone, or no container mounts it")
             places.append(DesertedPlace(item: root, change: change, files: files))
         }
         return places

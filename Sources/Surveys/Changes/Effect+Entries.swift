@@ -1,18 +1,20 @@
 import Basics
 
 extension [Effect] {
-    /// If overwritten values need more `--may-differ` entries than this, the entries are merged into wider ones.
-    private static let mostPlainEntries = 3
+    /// The most overwritten columns that are suggested one by one for `--may-differ`.
+    ///
+    /// With more columns, the suggestions name tables instead, so that the command stays short.
+    private static let mostColumnEntries = 3
     /// If at least this many tables have the same prefix, such as `ir_`, one `--may-differ` entry covers them all.
     private static let fewestSimilarTables = 3
 
-    /// The arguments for `--may-differ` that allow all these losses.
+    /// The `--may-differ` arguments, called entries, with which the user can allow all these losses.
     ///
-    /// If many columns were overwritten, one entry covers all values of a table. That entry does not allow deleted
-    /// rows.
+    /// An overwritten column normally gets its own entry. If there are many such columns, the columns of one table
+    /// share an entry.
     package var entries: [String] {
         let rewrites = filter(\.isRewrite)
-        guard rewrites.flatMap(\.entries).count > Self.mostPlainEntries else {
+        guard rewrites.flatMap(\.entries).count > Self.mostColumnEntries else {
             return flatMap(\.entries).distinct
         }
         let otherEntries = filter { !$0.isRewrite }.flatMap(\.entries)
@@ -30,9 +32,10 @@ extension [Effect] {
             {
                 return sharedEntry
             }
-            // If several columns were overwritten, use one entry for the whole table's values.
-            let entryForAllValues = rewrite.item.label(of: .values)
-            return rewrite.entries.count == 1 ? rewrite.entries[0] : entryForAllValues
+            // Each overwritten column has its own `--may-differ` argument. Replace several with one for the table,
+            // which allows other values but no deleted rows.
+            let entriesOfColumns = rewrite.entries
+            return entriesOfColumns.count == 1 ? entriesOfColumns[0] : rewrite.item.label(of: .values)
         }
     }
 }

@@ -27,9 +27,12 @@ extension Effect {
         return result
     }
 
-    /// Whether a folder has many effects, and at least one of them is an edit and not an addition or a removal.
+    /// Whether the changes to the files of one folder look like the upgrade of a program.
+    ///
+    /// An upgrade affects many files, and edits at least one. An installation or a removal edits none.
     private static func looksLikeUpgrade(_ effectsInFolder: [Effect]) -> Bool {
-        effectsInFolder.count > mostEffectsOfAProgram && effectsInFolder.contains { $0.kind == .changed }
+        let affectsManyFiles = effectsInFolder.count > mostEffectsOfAProgram
+        return affectsManyFiles && effectsInFolder.contains { $0.kind == .changed }
     }
 
     /// Guesses the folder of the program that this effect's file belongs to, such as `app:/opt/wiki`.
@@ -37,9 +40,9 @@ extension Effect {
     /// It picks the outermost folder without data. It returns nil if there is none, or if the file is in `/etc`.
     private func programFolder(outside dataFolders: Set<String>) -> String? {
         guard item.kind.isInFolder, item.name.hasPrefix("/"), !item.name.isAt("/etc") else { return nil }
-        // The first folder of the path is skipped, because a folder such as /opt contains many programs.
-        let candidates = Self.prefixes(of: item.name).dropFirst().map { "\(item.place):\($0)" }
-        return candidates.first { !dataFolders.contains($0) }
+        // A top folder such as /opt is shared by many programs. So one program's folder is deeper, such as /opt/wiki.
+        let pathsBelowTopFolder = Self.prefixes(of: item.name).dropFirst().map { "\(item.place):\($0)" }
+        return pathsBelowTopFolder.first { !dataFolders.contains($0) }
     }
 
     /// Creates one effect for the innermost folder that contains all the given files.

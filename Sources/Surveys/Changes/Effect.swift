@@ -104,10 +104,11 @@ package struct Effect: Sendable {
     ///
     /// There is usually one effect. A table with deleted rows and also overwritten rows gets two: one for each problem.
     private static func effects(_ kind: Kind, of finding: SurveyComparison.ItemFinding) -> [Effect] {
-        guard let rewrite = finding.rewrite, finding.isOfRecords, let rowCount = finding.item.count else {
+        let differsOnlyInRows = finding.isOfRecords
+        guard let rewrite = finding.rewrite, differsOnlyInRows, let rowCount = finding.item.count else {
             return [Effect(kind, of: finding)]
         }
-        // `rewrite.rows` counts only the overwritten rows, and not the deleted ones.
+        // `rewrite.rows` is the number of overwritten rows, and `rewrite.missingRows` the number of deleted rows.
         let overwriting = ItemChange.otherRows(rewrite.rows, of: rowCount, columns: rewrite.columns)
         var overwrittenValues = Effect(kind, of: .init(item: finding.item, changes: [overwriting]))
         overwrittenValues.isRewrite = true
@@ -115,9 +116,10 @@ package struct Effect: Sendable {
             let loss = ItemChange.fewer(had: rowCount, has: rowCount - rewrite.missingRows)
             return [Effect(kind, of: .init(item: finding.item, changes: [loss])), overwrittenValues]
         }
-        // The row count can still be lower than before. Then report the original finding, which mentions the missing
-        // rows.
-        return finding.hasShrunk ? [Effect(kind, of: finding)] : [overwrittenValues]
+        // `missingRows` leaves out rows that the app deletes by itself, so a table can shrink although it is 0.
+        // `overwrittenValues` would not mention the lower row count, but `finding` does.
+        if finding.hasShrunk { return [Effect(kind, of: finding)] }
+        return [overwrittenValues]
     }
 
     /// Creates the effect for a finding, with at most three of its differences as the detail.
@@ -134,15 +136,16 @@ package struct Effect: Sendable {
 
     /// Returns the narrowest arguments for `--may-differ` that allow this finding.
     ///
-    /// The result is never empty.
+    /// Each argument is the label of an item, or of something in it such as a column. The result is never empty.
     private static func entries(allowing finding: SurveyComparison.ItemFinding) -> [String] {
         let item = finding.item
-        // A finding without changes means that the item could not be compared.
-        guard !finding.changes.isEmpty else {
-            // In a large table, the rows were counted and only the values were not compared. So allow only the values
-            // to differ, and not the number of rows.
+        let couldNotBeCompared = finding.changes.isEmpty
+        if couldNotBeCompared {
+            // A survey can count the rows of a large table, but cannot compare their values. So suggest a
+            // `--may-differ` argument for the values alone, which still forbids the loss of rows.
             let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
-            return [isLargeTable ? item.label(of: .values) : item.label]
+            let argument = isLargeTable ? item.label(of: .values) : item.label
+            return [argument]
         }
         return finding.changes.flatMap { entries(allowing: $0, of: item) }.distinct
     }

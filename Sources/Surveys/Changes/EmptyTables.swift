@@ -12,7 +12,10 @@ package struct EmptyTables {
     /// leaves no trace in an empty table.
     package let isMigrated: Bool
 
-    /// Returns the empty tables of each database, given the effects of a change.
+    /// Returns the empty tables, grouped by their databases.
+    ///
+    /// `effects` shows which tables and databases the change has altered. Altered tables are listed first, because an
+    /// untested migration is most likely to harm them in production.
     package static func all(in data: DataItems, after effects: [Effect], churn: Churn) -> [EmptyTables] {
         let alteredIDs = Set(effects.map(\.item.id))
         let alteredDatabases = Set(effects.compactMap(\.item.parentID))

@@ -156,16 +156,25 @@ package struct HarmlessEffects {
     ///
     /// Returns nil if the item is reported elsewhere, or if the survey may have failed to read it.
     private func removal(of old: Item) -> Effect? {
-        // Missing data is already reported as a loss.
-        let isData = kept.data.ids.contains(old.id)
-        // In Kubernetes, the report lists the removed claim instead of its volume.
-        let isVolumeOfClaim = old.claim != nil
-        if isData || isVolumeOfClaim { return nil }
-        let isReportedAsLost = kept.findings.contains { $0.item.id == old.id }
-        let isInRemovedParent = old.surroundings.contains { earlier[$0] != nil && later[$0] == nil }
-        if isReportedAsLost || isInRemovedParent { return nil }
+        if isRemovalReportedElsewhere(old) { return nil }
+        // The item may still exist if the last survey could not read its place.
         let mayOnlyBeUnread = last.mayLack(old, unlike: first)
         return mayOnlyBeUnread ? nil : Effect(.removed, old, "removed")
+    }
+
+    /// Whether another line of the report already covers this missing item.
+    private func isRemovalReportedElsewhere(_ old: Item) -> Bool {
+        // In Kubernetes, the report lists the removed claim instead of its volume.
+        let isVolumeOfClaim = old.claim != nil
+        if isListedAmongLosses(old) || isVolumeOfClaim { return true }
+        // If the folder, database or server around the item was removed too, the report lists only that.
+        return old.idsOfParents.contains { id in earlier[id] != nil && later[id] == nil }
+    }
+
+    /// Whether a missing item belongs in the report's list of losses.
+    private func isListedAmongLosses(_ old: Item) -> Bool {
+        let isData = kept.data.ids.contains(old.id)
+        return isData || kept.findings.contains { $0.item.id == old.id }
     }
 
     /// Returns the effect for an item that was renamed or moved; nil if the item only seems to have moved.
@@ -179,12 +188,12 @@ package struct HarmlessEffects {
 
     /// Whether an item has a new id, but has not really moved.
     ///
-    /// An id includes the item's parent. So a table gets a new id when its database is renamed. A file gets a new id
-    /// when a container begins to mount its folder.
+    /// An id includes the item's parent. So a table gets a new id when its database is renamed.
     private func onlySeemsMoved(_ old: Item, to new: Item) -> Bool {
         guard old.label == new.label else { return false }
         guard let oldParentID = old.parentID else { return true }
         let isOldParentGone = later[oldParentID] == nil
+        // A folder that a container begins to mount becomes the new parent of its files, although their paths stay.
         let hasAbsolutePath = old.name.hasPrefix("/")
         return isOldParentGone || hasAbsolutePath
     }
@@ -207,21 +216,21 @@ package struct HarmlessEffects {
     private var additions: [Effect] {
         let newItems = itemsAddedByTheChange
         let movedIDs = Set(kept.moves.values.map(\.id))
-        // A folder that is new in the survey may have existed before. For example, the survey skips /etc/nginx until
-        // the change adds a file there. For these folders, list the new files instead of the folder.
+        // Outside the data folders, a survey omits a folder such as /etc/nginx while it has only unchanged files of
+        // packages. So the folder of a new file may look new without being new. List the file, and not the folder.
         let filesOutsideData = newItems.filter { $0.kind.isInFolder && $0.isOutsideDataFolders }
         let possiblyOldFolders = Set(filesOutsideData.compactMap(\.parentID))
         let newIDs = Set(newItems.map(\.id)).subtracting(possiblyOldFolders)
         let outermost = newItems.filter { item in
             newIDs.contains(item.id) && !movedIDs.contains(item.id)
-                && newIDs.isDisjoint(with: item.surroundings)
+                && newIDs.isDisjoint(with: item.idsOfParents)
         }
         return outermost.map { Effect(.added, $0, Self.size(of: $0, among: newItems)) }
     }
 
     /// The items that are new after the change, except for those that also appear in a quiet run.
     private var itemsAddedByTheChange: [Item] {
-        let foldersGrownInQuietRun = Set(churn.added.compactMap(\.neighbourhood))
+        let foldersGrownInQuietRun = Set(churn.added.compactMap(\.outerFolder))
         return last.items.filter { item in
             guard earlier[item.id] == nil, !churn.added.contains(item.id) else { return false }
             guard !Self.isTestData(item, in: foldersGrownInQuietRun) else { return false }
@@ -232,14 +241,15 @@ package struct HarmlessEffects {
 
     /// Whether a new secret or file was written by the lab's test clients, and not by the change.
     ///
-    /// The clients choose different names in each sandbox. So an item counts as theirs if its folder also grew in a
-    /// quiet run.
+    /// The clients choose new names in each sandbox, so a quiet run shows only where they write. Any new item in those
+    /// folders is assumed to be theirs.
     ///
     /// - Parameter grownFolders: The folders that gained items in a quiet run.
     private static func isTestData(_ item: Item, in grownFolders: Set<String>) -> Bool {
+        // Only a server's secrets, as in Vault, and the files in volumes are considered as possible test data.
         let isSecretOfServer = item.kind == .secret && item.server != nil
         let isInVolume = item.within.hasPrefix("volume ")
-        guard isSecretOfServer || isInVolume, let folder = item.id.neighbourhood else { return false }
+        guard isSecretOfServer || isInVolume, let folder = item.id.outerFolder else { return false }
         return grownFolders.contains(folder)
     }
 
@@ -258,7 +268,7 @@ package struct HarmlessEffects {
 
 extension LabSurvey.Item {
     /// The ids of the folder, the database and the server that contain this item.
-    fileprivate var surroundings: [String] { [folderID, parentID, server].compactMap(\.self) }
+    fileprivate var idsOfParents: [String] { [folderID, parentID, server].compactMap(\.self) }
 }
 
 extension String {
@@ -266,7 +276,7 @@ extension String {
     ///
     /// For example, `secret kv/app/a/7 in mount kv/` becomes `secret kv/app in mount kv/`. Items that lie near each
     /// other get the same result.
-    fileprivate var neighbourhood: String? {
+    fileprivate var outerFolder: String? {
         guard let endOfPath = firstRange(of: " in ")?.lowerBound else { return nil }
         let folders = self[..<endOfPath].split(separator: "/").dropLast()
         return folders.prefix(2).joined(separator: "/") + self[endOfPath...]

@@ -46,8 +46,8 @@ struct ItemEdit {
         settings.rows = nil
         settings.position = nil
         settings.facts = old.facts.filter { name, _ in content.facts[name] == nil }
-        // Keep all fields of a Kubernetes Secret, because some may be settings. From other items, remove the fields
-        // with data.
+        // Only the settings should remain, so remove the fields that contain data. A Kubernetes Secret keeps all its
+        // fields, because `onlyContent` does not tell its passwords from its settings.
         if !old.isKubernetesSecret {
             settings.parts = old.parts.filter { name, _ in content.parts[name] == nil }
         }
@@ -55,12 +55,12 @@ struct ItemEdit {
     }
 
     /// The differences of this item that the report does not mention.
-    ///
-    /// These are the changes that also happen in a quiet run, and changes to single lines of a file. If a unit has
-    /// exited by itself, the report also does not say that it has stopped.
     private var ignoredChanges: Churn.Changes {
+        // Whatever also changes in a quiet run was not caused by the user's change.
         var ignored = churn.changes[old.id] ?? Churn.Changes()
+        // The report says that a file was edited, but does not compare it line by line.
         ignored.aspects.insert(.lines)
+        // If a systemd unit has exited by itself, do not report that the change has stopped it.
         if kept.endedUnits.contains(old.id) { ignored.aspects.insert(.state(LabSurvey.State.runs.rawValue)) }
         return ignored
     }

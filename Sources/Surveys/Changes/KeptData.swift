@@ -57,14 +57,16 @@ package struct KeptData: Sendable {
     /// - Parameters:
     ///   - first: The survey before the change.
     ///   - located: Finds each item after the change, even if it has moved.
+    ///   - origins: Tells which values of a Secret are in Git, and so are not data.
     ///   - grownTables: The tables to which columns or rows may have moved.
     private mutating func addMachinesAndData(
         of first: LabSurvey, located: LocatedData, origins: Origins, grownTables: [GrownTable]
     ) {
         let earlier = first.itemsByID
         for old in first.items {
-            let isUnreportedData = data.ids.contains(old.id) && !located.reportedIDs.contains(old.id)
-            guard old.kind == .machine || isUnreportedData else { continue }
+            // If a whole volume or folder is already reported as lost, its items must not be reported again.
+            let isDataToCompare = data.ids.contains(old.id) && !located.reportedIDs.contains(old.id)
+            guard old.kind == .machine || isDataToCompare else { continue }
             if let new = located.laterVersion(of: old) {
                 let otherTables = grownTables.filter { $0.table.id != old.id }
                 add(old, as: new, origins: origins, grownTables: otherTables)
@@ -74,18 +76,18 @@ package struct KeptData: Sendable {
         }
     }
 
-    /// Prepares the check that the services still run after a reboot.
+    /// Adds the services from before a reboot to ``before``, and those from after the reboot to ``after``.
     ///
     /// - Parameters:
-    ///   - changed: The survey between the change and the reboot. Its services are the expected ones.
-    ///   - base: The survey before the change.
+    ///   - changed: The survey just before the reboot, when the change is already applied.
+    ///   - base: The survey before the change. It is used only to find the units that the change has stopped.
     ///   - booted: The survey after the reboot.
     package mutating func addServices(of changed: LabSurvey, base: LabSurvey, booted: LabSurvey, churn: Churn)
     {
         let kinds: Set<LabSurvey.Kind> = [.unit, .timer, .container, .workload, .port, .firewall]
         let unitsMeantToRun = base.runningEnabledUnits.subtracting(changed.unitsThatEnded(since: base))
         for var item in changed.items where kinds.contains(item.kind) {
-            // Skip a service that fails to start at boot even without the change.
+            // Skip a service that is slow to start even in a quiet run, because the change is not to blame for that.
             guard !churn.boot.late.contains(item.label) else { continue }
             // If the change has stopped a unit but left it enabled, expect the unit to run again after the reboot.
             let isStoppedButEnabled = item.states == [.startsAtBoot]
@@ -146,21 +148,23 @@ package struct KeptData: Sendable {
         return oldLines.count(missingFrom: newLines) == 0
     }
 
-    /// Returns the fields of the old secret that the comparison must check, as a map from field name to digest.
+    /// Returns the fields of the old secret for which a difference means lost data.
     ///
-    /// For a Kubernetes Secret, these are the fields that have lost a generated value, such as a password. For a secret
-    /// in Vault, these are all fields except the renamed ones.
+    /// The result maps each field's name to the digest of its value.
     private static func fieldsToCompare(ofSecret old: Item, with new: Item, origins: Origins)
         -> [String: String]
     {
-        old.isKubernetesSecret
-            ? fieldsWithLostWords(of: old, in: new, origins: origins) : fieldsNotRenamed(of: old, in: new)
+        // Every value in Vault is data. Only the name of its field may change.
+        guard old.isKubernetesSecret else { return fieldsNotRenamed(of: old, in: new) }
+        // A Kubernetes Secret also contains settings, which may change. Only the loss of a password or a key matters.
+        return fieldsWithLostPasswords(of: old, in: new, origins: origins)
     }
 
-    /// Returns the fields of a Kubernetes Secret that have lost a generated word, such as a random password.
+    /// Returns the fields of a Kubernetes Secret that had a password which the new version lacks.
     ///
-    /// A word is not lost if it has only moved to another field.
-    private static func fieldsWithLostWords(of old: Item, in new: Item, origins: Origins) -> [String: String]
+    /// Any long word that is not in Git is taken for a password. It is not lost if it has moved to another field.
+    private static func fieldsWithLostPasswords(of old: Item, in new: Item, origins: Origins)
+        -> [String: String]
     {
         let wordsByField = origins.generatedWords(of: old)
         return old.parts.filter { field, _ in
@@ -206,7 +210,8 @@ package struct KeptData: Sendable {
             findings.append(.init(item: old, doubt: .onlyCounted))
             new.rows = nil
         }
-        // A Git server such as Gitea updates commit ids in its tables after a push. Those rows are not compared.
+        // After a push, a Git server such as Gitea updates the commit ids in its tables, which is no loss. Set the old
+        // cells of those rows to NULL, because the comparison lets a NULL cell get any value.
         old.emptyRows(thatFollow: commits, in: new)
         // Do not compare moved or dropped columns. A moved column is no loss, and a dropped column is reported below.
         old.absentColumns = Set(table.dropped + table.moved.keys)
@@ -231,8 +236,9 @@ package struct KeptData: Sendable {
 
     /// Returns the new name of a table, or `oldName` if it was not renamed.
     ///
-    /// - Parameter neighbour: Any table of the same database. It is needed to build the id.
+    /// - Parameter neighbour: Any table of the same database.
     private func nameAfterTheChange(ofTable oldName: String, beside neighbour: Item) -> String {
+        // `moves` needs the table's id. A copy of the neighbour with the table's name has that id.
         var table = neighbour
         table.name = oldName
         return moves[table.id]?.name ?? oldName

@@ -43,25 +43,31 @@ struct LocatedData {
         later[old.id] ?? moves.newItemsByOldID[old.id]?.named(like: old)
     }
 
-    /// Reports an unused volume or folder as lost, unless most of its data has moved elsewhere.
+    /// Reports a volume or folder that is no longer used as lost, unless most of its data has moved elsewhere.
     private mutating func reportIfMostlyLost(_ place: DesertedPlace, contents: [Item]) {
-        let missingRoots = place.files.map(\.root).filter { later[$0.id] == nil }
+        let topFolders = place.files.map(\.root)
+        let missingFolders = topFolders.filter { folder in later[folder.id] == nil }
         if isMostlyKept(contents) {
-            // Do not report the place itself. `SurveyComparison` later reports each item that was left behind in it.
-            treatAsPresent(missingRoots)
+            // Most data has moved to a new volume or folder, so the old one is no loss. Any file that has not moved
+            // is still reported, by `SurveyComparison`.
+            excuseAbsence(of: missingFolders)
         } else {
             findings.append(.init(item: place.item, changes: [place.change]))
-            reportedIDs.formUnion((contents + missingRoots).map(\.id))
+            reportedIDs.formUnion((contents + missingFolders).map(\.id))
         }
     }
 
-    /// Pretends that these volumes or folders still exist, so that they are not reported as lost.
-    private mutating func treatAsPresent(_ missingRoots: [Item]) {
-        for root in missingRoots {
-            let hasMovedItself = moves.newItemsByOldID[root.id] != nil
-            // Some folders are surveyed as one item, without their files. Leave those missing, or their loss would go
-            // unnoticed.
-            if !hasMovedItself, !root.isSurveyedAsOneItem { later[root.id] = root }
+    /// Keeps missing volumes or folders from being reported as lost, by adding them to the items after the change.
+    ///
+    /// This hides no loss, because each file in them is still compared separately.
+    private mutating func excuseAbsence(of missingFolders: [Item]) {
+        for folder in missingFolders {
+            // A folder that was found under a new name needs no excuse.
+            let hasNewName = moves.newItemsByOldID[folder.id] != nil
+            if hasNewName { continue }
+            // If the survey does not list a folder's files, only the missing folder can show that they are lost.
+            if folder.isSurveyedAsOneItem { continue }
+            later[folder.id] = folder
         }
     }
 
@@ -69,11 +75,13 @@ struct LocatedData {
     private func isMostlyKept(_ contents: [Item]) -> Bool {
         var keptCount = 0
         var totalCount = 0
-        // Skip databases, because their tables are counted. Skip sequences, because they are only counters.
+        // Add up the rows, keys and files. A database would repeat the rows of its tables, and a sequence has no rows.
         for item in contents where ![.database, .sequence].contains(item.kind) {
+            // A table weighs as much as its rows. A single file has no `count`, and weighs 1.
             let size = item.count ?? 1
             totalCount += size
             let hasMoved = moves.newItemsByOldID[item.id] != nil
+            // If the item's database server can still be read, its tables are compared later and will show any loss.
             if hasMoved || hasReadableServer(item) { keptCount += size }
         }
         return 2 * keptCount > totalCount
@@ -93,8 +101,10 @@ extension LabSurvey.Item {
     /// Whether the survey records this folder as one item, and does not list the files in it.
     fileprivate var isSurveyedAsOneItem: Bool {
         let areFilesOnlyCounted = count != nil
-        // The data folder of a known database server does not count, because the survey lists its tables.
-        return areFilesOnlyCounted || (isRewrittenByProgram && server == nil)
+        // A survey does not list the files in a folder that a program keeps rewriting. But if that program is a known
+        // database server, the survey lists its tables, so the folder is not the only item.
+        let hasNeitherFilesNorTables = isRewrittenByProgram && server == nil
+        return areFilesOnlyCounted || hasNeitherFilesNorTables
     }
 
     /// Returns a copy that has the name and the location of the old item, and therefore the same id.

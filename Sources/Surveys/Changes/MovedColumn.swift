@@ -15,7 +15,9 @@ struct MovedColumn {
     /// The table that has lost the column, as it is after the change.
     private let new: LabSurvey.Item
     private let column: String
-    /// The checksums of the dropped values, by row number in ``new``; empty cells are left out.
+    /// For each row number in ``new``, the checksum of the value that this row used to have in the dropped column.
+    ///
+    /// A row is left out if its cell was empty.
     private var valuesByRow: [Int: UInt32] = [:]
 
     /// Collects the values of the dropped column, and finds the row of each value in the table after the change.
@@ -39,15 +41,17 @@ struct MovedColumn {
     ///
     /// Returns nil if a survey has not recorded the cells.
     private static func pairRows(of old: LabSurvey.Item, with new: LabSurvey.Item) -> [Int: Int]? {
-        // Rows are matched by the kept columns. A column with empty cells is skipped, since the change may fill them.
+        // A row is recognized by its values in the columns that both versions of the table have. A migration may fill
+        // an empty cell, and the row would then not be recognized. So use only the columns without empty cells.
         let alwaysFilledColumns = old.columns(sharedWith: new).filter { column in
-            old.values(of: column)?.values.count == old.count
+            let filledCellCount = old.values(of: column)?.values.count
+            return filledCellCount == old.count
         }
         guard let oldKeys = Cells(alwaysFilledColumns, of: old),
             let newKeys = Cells(alwaysFilledColumns, of: new)
         else { return nil }
-        // Among equal rows, `pair` takes the last new row first. Pass the old rows in reverse too, so that first pairs
-        // with first.
+        // Equal rows should keep their order. `pair` takes the new rows from the end, so pass the old rows from the end
+        // too.
         return oldKeys.pair(oldKeys.rows.reversed(), with: Array(newKeys.rows), of: newKeys)
     }
 

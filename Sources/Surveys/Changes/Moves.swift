@@ -98,7 +98,7 @@ struct Moves {
         if old.parentID == new.parentID, let columnIDs = old.columnIDs {
             let isRenamedTable = new.columnIDs?.contains(where: columnIDs.contains) == true
             if isRenamedTable { return 1 }
-            // An empty table has no rows to compare, so a copy of it cannot be recognized.
+            // An empty table has no rows by which a copy could be recognized. Return 0, which means "no match".
             if old.count == 0 { return 0 }
         }
         // An item without a count, such as a secret, is compared as a whole.

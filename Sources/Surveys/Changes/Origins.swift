@@ -30,8 +30,11 @@ package struct Origins: Codable, Sendable {
     ///
     /// It ignores ``newlyInstalled``, so that a data file stays data if the change overwrites it.
     func isSetting(_ file: LabFile) -> Bool {
-        // A Git repository is a setting if Ansible has cloned it. Its file HEAD is then in `installed`.
-        guard file.item.kind != .repository else { return installed.contains("\(file.path)/HEAD") }
+        if file.item.kind == .repository {
+            // A Git repository that Ansible has cloned is not data, because Ansible can clone it again.
+            let isClonedByAnsible = installed.contains("\(file.path)/HEAD")
+            return isClonedByAnsible
+        }
         let isOrdinaryFile = file.item.kind == .file && !file.item.isRewrittenByProgram
         guard isOrdinaryFile else { return false }
         let isCopyOfProgramFile = file.item.isCopy == true
@@ -60,7 +63,10 @@ extension LabSurvey {
     /// The digests of the contents of all surveyed files.
     package var contentDigests: Set<String> { Set(items(.file).compactMap { $0.facts["content"] }) }
 
-    /// The digests of the long words, such as passwords, in all Secrets, both decoded and in Base64.
+    /// The digests of all possible passwords in the Kubernetes Secrets.
+    ///
+    /// They are used to find out which passwords are also in Git. A file there may have a Secret's value as plain text
+    /// or in Base64, so the set has digests for both forms.
     package var wordDigests: Set<String> {
         let fields = items.compactMap(\.words).flatMap(\.values)
         return Set(fields.flatMap { $0.plain.union($0.encoded) })

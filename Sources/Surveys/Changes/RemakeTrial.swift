@@ -14,9 +14,12 @@ package struct RemakeTrial: Encodable, Sendable {
     let units: [String]
     let containers: [String]
 
-    /// Returns one trial for each service whose files a change has overwritten or deleted.
+    /// Plans the tests that show whether services create the overwritten or deleted files again.
+    ///
+    /// Each test deletes the affected files of one service, and restarts that service.
     ///
     /// - Parameter base: The survey before the change.
+    /// - Returns: The tests, or an empty list if more than ``mostFiles`` files are affected.
     package static func all(for differences: [SurveyComparison.ItemFinding], in base: LabSurvey) -> [Self] {
         let changedIDs = Set(differences.map(\.item.id))
         let files = LabFile.all(in: base).filter { changedIDs.contains($0.item.id) && isWorthTrying($0) }
@@ -36,7 +39,9 @@ package struct RemakeTrial: Encodable, Sendable {
         return hasDigest && !isPrivateKey
     }
 
-    /// Returns a trial for the files, or nil if their services have no unit and no container that could be restarted.
+    /// Plans a test that deletes the files and restarts their services, to see whether the files come back.
+    ///
+    /// Returns nil if the services have no systemd unit and no container to restart.
     private static func trial(of files: [LabFile], ownedBy services: Set<String>, in base: LabSurvey) -> Self?
     {
         let units = base.items(.unit).filter { services.contains($0.service) }

@@ -32,7 +32,7 @@ package struct Destruction: Sendable {
     ) {
         let destroyedIDs = comparison.destroyed
         guard !destroyedIDs.isEmpty || !own.databases.isEmpty else { return }
-        let data = LabData(in: before, newBackups: Self.backupFiles(in: history))
+        let data = LabData(in: before, newBackups: Self.possibleBackupFiles(in: history))
         let allowedIDs = Self.idsAllowedToDiffer(in: comparison)
 
         var affectedServices: Set<String> = []
@@ -72,21 +72,22 @@ package struct Destruction: Sendable {
         }
     }
 
-    /// Lists each service's untested files in ``neverDestroyed``.
+    /// Records, for each service, which of its data no drill destroys.
+    ///
+    /// Such data is called untested, because no drill ever has to restore it.
     private mutating func recordNeverDestroyed(
         _ untested: [UntestedFiles], of services: Set<String>, in data: LabData
     ) {
         for service in services {
-            let places = untested.flatMap { Self.places(of: service, among: $0, in: data) }
-            if !places.isEmpty { neverDestroyed[service] = places }
+            let names = untested.flatMap { Self.namesForReport(of: service, among: $0, in: data) }
+            if !names.isEmpty { neverDestroyed[service] = names }
         }
     }
 
-    /// Returns the paths of the backup files, by their machines.
+    /// Returns the paths of all files outside the data folders just after the backup, by their machines.
     ///
-    /// They come from the survey taken just after the backup. Each of its files outside the data folders counts as a
-    /// backup.
-    private static func backupFiles(in history: CaseHistory) -> [String: Set<String>] {
+    /// Most of them are not backups. ``LabData`` finds the backups by removing the paths that existed before.
+    private static func possibleBackupFiles(in history: CaseHistory) -> [String: Set<String>] {
         var paths: [String: Set<String>] = [:]
         for file in history.afterBackup.items(.file) where file.isOutsideDataFolders {
             paths[file.place, default: []].insert(file.path)
@@ -113,13 +114,19 @@ package struct Destruction: Sendable {
     private static func untestedFiles(in data: LabData, faults: Targets, destroyedIDs: Set<String>)
         -> [UntestedFiles]
     {
-        func isUntested(_ file: LabFile) -> Bool { !destroyedIDs.contains(file.item.id) && !faults.has(file) }
-        let partsNotNamed = data.parts.filter { !faults.names($0) }
-        return partsNotNamed.map { part in UntestedFiles(part: part, files: part.files.filter(isUntested)) }
+        func isUntested(_ file: LabFile) -> Bool {
+            let isDestroyedByAnyFault = destroyedIDs.contains(file.item.id) || faults.has(file)
+            return !isDestroyedByAnyFault
+        }
+        // A fault can also name a database instead of files. The restore of that whole database is then tested.
+        let otherData = data.parts.filter { part in !faults.names(part) }
+        return otherData.map { part in UntestedFiles(part: part, files: part.files.filter(isUntested)) }
     }
 
-    /// Returns the untested files of one service as names for a report, such as `app: /srv/uploads`.
-    private static func places(of service: String, among untested: UntestedFiles, in data: LabData)
+    /// Returns the names under which a report lists a service's files that no drill destroys.
+    ///
+    /// One name can cover a whole folder, such as `app: /srv/uploads`.
+    private static func namesForReport(of service: String, among untested: UntestedFiles, in data: LabData)
         -> [String]
     {
         let serviceFiles = untested.files.filter { $0.services.contains(service) }
