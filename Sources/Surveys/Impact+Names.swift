@@ -16,7 +16,8 @@ extension Impact {
 
     /// The lost logs, caches and backups, sorted by their ids.
     ///
-    /// A loss fails the case only if the runbook's section has destroyed a backup. Other losses are warnings.
+    /// Backup files that the runbook's section has deleted fail the case. Backup files that the fault has deleted only
+    /// cause a warning, and so do lost logs and caches.
     var lostCachesAndBackups: [Loss] {
         // A backup that ran after the recovery may have deleted older backups, so a missing file proves nothing.
         guard !history.isBackedUpAgain else { return [] }
@@ -57,20 +58,23 @@ extension Impact {
         return hadContent && isEmptyNow
     }
 
-    /// Returns the files that a backup has lost, or nil if it has lost none.
+    /// Returns a failure if the section has deleted files of a backup, or else a warning if the fault has.
     ///
-    /// Files that the runbook's section has deleted fail the case. Files that the fault has deleted only cause a warning.
+    /// The result is nil if there is nothing to report.
     private func loss(inBackup backup: LabSurvey.Item) -> Loss? {
         let oldNames = backup.trace?.names ?? []
         let namesAfterRecovery = fileNames(of: backup, in: last)
         let lostNames = oldNames.subtracting(namesAfterRecovery)
         let addedNames = namesAfterRecovery.subtracting(oldNames)
         let lostInSection = lostNames.intersection(fileNamesAfterFault(of: backup))
-        let lostInFault = lostNames.subtracting(lostInSection)
 
-        // A backup job may delete old backups while the section runs, but it then writes at least as many new ones.
-        let hasSectionDeletedFiles = lostInSection.count > addedNames.count
-        if hasSectionDeletedFiles { return loss(of: lostInSection, in: backup, failsCase: true) }
+        // A backup job may replace old backups with new ones while the section runs. So the section is blamed only if
+        // more files were deleted than added.
+        let isSectionToBlame = lostInSection.count > addedNames.count
+        if isSectionToBlame { return loss(of: lostInSection, in: backup, failsCase: true) }
+
+        // The runbook cannot prevent what the fault deletes, so these files only cause a warning.
+        let lostInFault = lostNames.subtracting(lostInSection)
         return loss(of: lostInFault, in: backup, failsCase: false)
     }
 
@@ -107,10 +111,12 @@ extension Impact {
         let lostFiles = history.afterBackup.items.filter(isNewFileThatWasLost)
         guard !lostFiles.isEmpty else { return [] }
 
-        // The backup job has finished before `afterBackup`. If a folder has changed after that, clients must be
-        // writing to it. So its new files are not backups.
-        let afterBackup = history.afterBackup.itemsByID
-        let changedItems = beforeFault.values.filter { item in afterBackup[item.id]?.trace != item.trace }
+        // A file that appeared during the backup job is either a backup or a client's file. If its folder kept changing
+        // after the job had ended, assume that clients write there, and that the file is not a backup.
+        let itemsAfterBackup = history.afterBackup.itemsByID
+        let changedItems = beforeFault.values.filter { item in
+            itemsAfterBackup[item.id]?.trace != item.trace
+        }
         let clientFolders = Set(changedItems.map(\.parentID))
         // A new file in the same folder may be a newer backup that has replaced the lost one.
         let newFiles = last.values.filter { item in item.kind == .file && beforeFault[item.id] == nil }

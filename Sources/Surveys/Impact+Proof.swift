@@ -10,12 +10,16 @@ extension Impact {
     /// Whether the case has damaged an item, so that the report must say whether the item is restored.
     func needsProofOfRestore(_ comparison: ItemComparison) -> Bool {
         let old = comparison.old
+        // If a Kubernetes claim now has another volume, its data had to be restored into that volume.
         let isClaimWithNewVolume = old.kind == .claim && old.about["volume"] != comparison.new.about["volume"]
         if isClaimWithNewVolume { return true }
         // Files, folders and servers get their own result. A table is covered by the result of its server, unless the
         // survey could not read all of the table.
-        let isListedInReport = old.hasFileMetadata || old.kind == .server || comparison.isReadOnlyInPart
-        return isListedInReport && hasHit(old)
+        let wasNotFullyRead = comparison.isReadOnlyInPart
+        let getsOwnResult = old.hasFileMetadata || old.kind == .server || wasNotFullyRead
+        guard getsOwnResult else { return false }
+        let wasDamagedByCase = hasHit(old)
+        return wasDamagedByCase
     }
 
     /// Whether a data file was restored without its old modification time.

@@ -73,7 +73,8 @@ extension Impact {
             return old.states != new.states || old.facts != new.facts || old.rows != new.rows
         }
         if old.looksLikeCacheOrBackup {
-            // Writing to a log or a cache is normal. Only deleting or replacing it counts, or editing a setting.
+            // A write to a log or a cache does not affect the boot, unless the file is also a configuration file.
+            // Deleting or replacing the log or the cache may affect the boot.
             let isChangedConfiguration = old.isConfiguration && oldTrace != newTrace
             return isChangedConfiguration || isReplaced(old, from: oldTrace, to: newTrace)
         }

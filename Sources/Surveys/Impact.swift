@@ -60,9 +60,10 @@ struct Impact {
         return oldTrace.written != newTrace.written
     }
 
-    /// Whether an item was deleted, replaced or overwritten, without counting files that changed only after the fault.
+    /// Whether it is certain that the case has deleted, replaced or overwritten an item.
     ///
-    /// ``hasHit(_:)`` also counts changes during the recovery. But those could come from a periodic job.
+    /// For a file, this is certain only if the fault itself did it. A later change, during the recovery, could come
+    /// from a periodic job.
     func isSurelyHit(_ item: LabSurvey.Item) -> Bool {
         if item.kind == .server { return hasHit(item) }
         if wasHitByFault(item) { return true }
@@ -71,10 +72,11 @@ struct Impact {
         return isSurelyHit(parent)
     }
 
-    /// Whether a missing item's folder is gone too, so that the report needs to name only the folder.
+    /// Whether a missing item needs no finding of its own, because its whole folder is reported as lost.
     func isGoneWithItsFolder(_ item: LabSurvey.Item) -> Bool {
         guard let id = item.folderID, last[id] == nil, let folder = first[id] else { return false }
-        // Losing a cache or a backup folder causes only a warning. An item in it must then be reported separately.
+        // A lost cache or backup folder may get only a warning. That is too mild for data inside the folder, so such
+        // data needs its own finding.
         return !folder.looksLikeCacheOrBackup
     }
 
@@ -100,12 +102,14 @@ struct Impact {
         return item.trace?.isOpen == true || hasChangedBeforeFault(item)
     }
 
-    /// Whether it is fair to blame the case for lines that are missing from a changing file, such as a log.
+    /// Whether the old lines of a busy file, such as a log, should be looked for after the recovery.
+    ///
+    /// - Parameter file: A file that a program was already writing before the fault.
     private func canCompareLines(of file: LabSurvey.Item) -> Bool {
-        // The file changed before the fault. If quiet runs never change it, the case's own preparation has done so.
-        // The lines from the first survey are then out of date, and must not be compared.
         let changesInQuietRuns = churn.changes[file.id]?.aspects.contains(.content) == true
         let hasQuietRuns = churn.isMeasured == true
+        // If no quiet run changes this busy file, assume that the case wrote to it while setting up the fault.
+        // The lines from the first survey are then out of date.
         if hasQuietRuns, !changesInQuietRuns { return false }
         // The case can have lost a line only if the file was written since the fault.
         let isWrittenSinceFault = traceBeforeFault(of: file)?.written != last[file.id]?.trace?.written
@@ -220,8 +224,8 @@ struct Impact {
 
     /// Whether a file or a folder does not have to be restored.
     ///
-    /// That is so if it was already gone before the fault, or if it identifies a destroyed machine. Files in volumes
-    /// and data folders must always be restored.
+    /// Two kinds of file need no restore: one that was already gone before the fault, and one that a rebuilt machine
+    /// creates for itself, such as an SSH host key. Files in volumes and data folders must always be restored.
     func excuses(_ item: LabSurvey.Item) -> Bool {
         guard item.isOutsideDataFolders, item.hasFileMetadata else { return false }
         let wasGoneBeforeFault = hasAnswered(for: item, in: beforeFault) && beforeFault[item.id] == nil
@@ -274,19 +278,22 @@ struct Impact {
     ///
     /// - Parameter traces: The metadata of the files at one moment, such as ``beforeFault``.
     func hasAnswered(for item: LabSurvey.Item, in traces: [String: LabSurvey.Item]) -> Bool {
-        traces[machineID(of: item)] != nil && !isBetweenPods(item, in: traces)
+        traces[machineID(of: item)] != nil && !wasVolumeOnlyUnmounted(of: item, in: traces)
     }
 
-    /// Whether an item's Kubernetes volume is missing from `traces` only because no pod had mounted it.
+    /// Whether an item's Kubernetes volume still existed at some moment, although the survey did not find it then.
     ///
-    /// - Parameter traces: The file metadata at one moment, such as ``beforeFault``.
-    private func isBetweenPods(_ item: LabSurvey.Item, in traces: [String: LabSurvey.Item]) -> Bool {
+    /// - Parameter foundItems: The items that the survey found at that moment, such as ``afterFault``.
+    private func wasVolumeOnlyUnmounted(of item: LabSurvey.Item, in foundItems: [String: LabSurvey.Item])
+        -> Bool
+    {
         let volume = root(of: item)
         guard let oldUID = volume.about["volumeUID"], let claim = volume.about["claim"] else { return false }
         let volumeID = LabSurvey.Item(.volume, "of claim \(claim)", in: item.place).id
-        let wasNotRead = traces[volumeID] == nil
+        let wasNotFound = foundItems[volumeID] == nil
+        // The survey finds only mounted volumes. A volume that has its old UID after the recovery was never deleted.
         let isSameVolumeAfterRecovery = last[volumeID]?.about["volumeUID"] == oldUID
-        return wasNotRead && isSameVolumeAfterRecovery
+        return wasNotFound && isSameVolumeAfterRecovery
     }
 
     /// Returns the file metadata of an item from just before the fault, or else from the first survey.

@@ -48,10 +48,11 @@ struct ItemComparison {
             allChanges.append(.behind(was: was, now: now))
         }
         allChanges += changedFacts
-        // Skip `states` and `parts` if the new item could not be read: they are empty then, and would look lost.
-        // An item that was only too large to read still has them.
-        let wasRead = new.doubt == nil
-        if wasRead || new.isOnlyCounted {
+        // An unreadable item has no states (such as `runs`) and no parts (such as a table's triggers), so they would
+        // all look lost. A very large item does have them, because the survey skips only its content.
+        let wasFullyRead = new.doubt == nil
+        let hasKnownStatesAndParts = wasFullyRead || new.isOnlyCounted
+        if hasKnownStatesAndParts {
             allChanges += lostStates
             allChanges += changedParts
         }
@@ -94,12 +95,13 @@ struct ItemComparison {
         guard let lines, let oldLineCount = old.lines?.values.count else {
             return old.facts["content"] == new.facts["content"]
         }
-        // `lines.masked` counts the lines that were skipped because they change by themselves.
-        // The file may have as many skipped lines as compared lines, and `fewLines` are always allowed.
-        let comparedLines = oldLineCount - lines.masked
+        // Lines that change by themselves were skipped. At most half of all lines may be skipped, or at most `fewLines`
+        // if that is more.
+        let skippedLines = lines.masked
+        let comparedLines = oldLineCount - skippedLines
         // If no line was compared, no skipped line is allowed.
         let mostSkippedLines = comparedLines > 0 ? max(comparedLines, Self.fewLines) : 0
-        return lines.lost == 0 && lines.masked <= mostSkippedLines
+        return lines.lost == 0 && skippedLines <= mostSkippedLines
     }
 
     /// A short file, such as a status file, may have this many lines that change by themselves.

@@ -170,7 +170,7 @@ extension LabSurvey {
         var absentColumns: Set<String> = []
         /// For a text file, the existing folders whose paths appear in the text.
         var namedFolders: Set<String>?
-        /// For a Kubernetes Secret, the hashed words of each value, with the same keys as ``parts``.
+        /// For each key of a Kubernetes Secret, hashes that help to recognize a password in the key's value.
         var words: [String: SecretWords]?
         /// For a machine's root folder, the version of each Debian package.
         var packages: [String: String]?

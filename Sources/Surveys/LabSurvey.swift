@@ -8,8 +8,8 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         package var what: String
         /// The kinds of item that may be missing from the survey because of this failure, such as `[.volume]`.
         ///
-        /// If the list is empty, ``place`` decides. On a machine, no item is missing. In `vault` or `kubernetes`, any
-        /// item may be missing.
+        /// An empty list has a special meaning if the failure happened in Vault or Kubernetes: items of any kind may be
+        /// missing there.
         package var kinds: [Kind]
         package var reason: String
         /// True if the reader only ran out of time.
@@ -123,13 +123,14 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
-    /// Whether `failure` may have kept the survey from seeing `item`.
+    /// Whether `item` may be missing from this survey only because the survey failed to read something.
     private func mayHide(_ item: Item, failure: Unread) -> Bool {
         guard failure.place == item.place else { return false }
-        if !failure.kinds.isEmpty { return failure.kinds.contains(item.kind) }
-        // The failure names no kinds of item. If it happened on a machine, the machine's other items were still read.
-        // If it happened in `vault` or `kubernetes`, any item there may be missing.
-        let isOnMachine = items(.machine).contains { $0.name == failure.place }
-        return !isOnMachine
+        let affectedKinds = failure.kinds
+        if !affectedKinds.isEmpty { return affectedKinds.contains(item.kind) }
+        // Without a list of affected kinds, a failure in Vault or Kubernetes may hide any item there. On a machine that
+        // has answered the survey, such a failure hides no item.
+        let hasMachineAnswered = items(.machine).contains { $0.name == failure.place }
+        return !hasMachineAnswered
     }
 }

@@ -20,7 +20,9 @@ struct Masked: Sendable, Equatable {
     /// The columns whose cells differ; empty if whole rows or files differ.
     let columns: [String]
 
-    /// Records that `count` of `total` things differ, or returns nil if they are few enough to be ignored (``MaskLimit``).
+    /// Creates the complaint that too many rows or files were ignored: `count` of `total`.
+    ///
+    /// It returns nil if `count` is within the ``MaskLimit``, because there is then nothing to complain about.
     ///
     /// - Parameter member: The noun for the counted things, such as `row` or `file`.
     init?(_ count: Int, of total: Int, _ member: String, in columns: [String] = []) {
@@ -50,7 +52,8 @@ extension ItemComparison {
             return nil
         }
         let comparedColumns = old.columns(comparedDespite: ignoring)
-        // Too many rows differ. For a small table, look closer: it is enough if each single column is within the limit.
+        // Too many whole rows differ. But a small table also has a checksum for each cell, which allows a finer check.
+        // Such a table is accepted if no single column has more changed cells than `MaskLimit` allows.
         guard let table = TableChanges(from: old, to: new, in: comparedColumns) else { return wholeRows }
 
         let total = table.key.rows.count
@@ -62,13 +65,13 @@ extension ItemComparison {
 }
 
 extension Impact {
-    /// One finding for each folder in which too many damaged files could not be compared.
+    /// One finding for each folder in which the case has damaged too many temporary files.
     ///
-    /// Files that come and go by themselves, as in a mail queue, are ignored, but only up to the ``MaskLimit``.
-    /// If a folder and its subfolder both exceed the limit, only the outer folder is reported.
+    /// Damage to temporary files, as in a mail queue, is normally ignored. If most files of a folder are ignored in
+    /// this way (``MaskLimit``), nothing proves that the folder is restored. Its subfolders are not reported again.
     var maskedFolders: [SurveyComparison.ItemFinding] {
         let files = first.values.filter { file in file.kind == .file && !file.looksLikeCacheOrBackup }
-        let maskedFiles = files.filter(isMaskedFile)
+        let maskedFiles = files.filter(isDamagedTemporaryFile)
         guard maskedFiles.count > MaskLimit.few else { return [] }
 
         let totals = countByFolder(files)
@@ -84,14 +87,17 @@ extension Impact {
         return findings.filter { reportedIDs.isDisjoint(with: folderIDs(around: $0.item)) }
     }
 
-    /// Whether the case has damaged `file`, but the comparison ignores it as temporary.
-    private func isMaskedFile(_ file: LabSurvey.Item) -> Bool {
-        let isChangedOrGone = last[file.id]?.facts["content"] != file.facts["content"]
-        guard isChangedOrGone else { return false }
-        let isTemporary = churn.isPassing(file)
-        guard isTemporary else { return false }
-        let mustBeRestored = !excuses(file)
-        return mustBeRestored && isSurelyHit(file)
+    /// Whether `file` is a temporary file that the fault has damaged, and that should be restored but is not.
+    private func isDamagedTemporaryFile(_ file: LabSurvey.Item) -> Bool {
+        let contentAfterRecovery = last[file.id]?.facts["content"]
+        let isRestored = contentAfterRecovery == file.facts["content"]
+        if isRestored { return false }
+        let comesAndGoesByItself = churn.isPassing(file)
+        guard comesAndGoesByItself else { return false }
+        let needsNoRestore = excuses(file)
+        if needsNoRestore { return false }
+        let wasDamagedByFault = isSurelyHit(file)
+        return wasDamagedByFault
     }
 
     /// Maps each folder's id to the number of `files` in that folder and its subfolders.

@@ -1,7 +1,6 @@
-/// A file from a Debian package that has changed since the first survey.
+/// A file that a Debian package has installed, and that was changed or deleted after the first survey.
 ///
-/// Packages install too many files for the survey to list them all. So it records an unedited file of a package only
-/// when that file changes.
+/// Packages install too many files to list them all. So a later survey lists only those that have changed.
 struct PackageFile: Codable, Sendable, Equatable {
     let path: String
     /// The facts of the file in the first survey, such as its mode.
@@ -28,6 +27,6 @@ extension LabSurvey.Item {
 }
 
 extension LabSurvey {
-    /// The ids of the files of packages that have changed since the first survey.
+    /// The ids of the files that were changed or deleted after the first survey, among those that Debian has installed.
     var changedPackageFiles: Set<String> { Set(items.flatMap(\.packageFindings).map(\.item.id)) }
 }

@@ -57,15 +57,16 @@ struct RowComparison {
         }
     }
 
-    /// Returns permission for the changed rows to differ, or nil if they must count as lost.
+    /// Returns an ``Allowance`` that accepts the changed rows as normal, or nil if they must be reported as lost.
     ///
-    /// They may differ if each quiet run changes other rows, and about as many as have changed here.
+    /// Some apps update random rows, so that no two quiet runs change the same set. The case may then change any rows,
+    /// but not many more than a quiet run does.
     private static func allowanceForRandomUpdates(
         from oldRows: Checksums, to newRows: Checksums, _ churn: Churn.Changes
     ) -> Allowance? {
         guard let replacedRows = churn.replacedRows else { return nil }
-        // Keep only the checksums that are in `oldRows`. Otherwise one row with a counter, which has a new checksum
-        // after each update, would be counted as many changed rows.
+        // `replacedRows` comes from several surveys. A row with a counter has a different checksum in each survey, and
+        // would look like many rows. So use only those of its checksums that `oldRows` also has.
         let changedInQuietRuns = RowsChangedInQuietRuns(replacedRows.map { $0.shared(with: oldRows) })
         guard changedInQuietRuns.differEachTime else { return nil }
         let changedCount = oldRows.count(missingFrom: newRows)
@@ -88,9 +89,9 @@ struct RowComparison {
         if hasDifferentRows { countLostRows(of: old, changes: changes, in: comparedColumns, churn) }
     }
 
-    /// Recounts ``lost`` from the table's cells, and fills ``rewrite`` and ``columns``.
+    /// Corrects ``lost`` by comparing a table's single cells, and records which rows and columns were updated.
     ///
-    /// Rows that change by themselves do not count.
+    /// Before this call, ``lost`` is the result of comparing whole rows.
     private mutating func countLostRows(
         of table: LabSurvey.Item, changes: TableChanges, in comparedColumns: [String], _ churn: Churn.Changes
     ) {
@@ -99,10 +100,13 @@ struct RowComparison {
         let updates = unexplainedUpdates(
             changes, of: table, in: comparedColumns, except: temporaryRows, churn)
 
-        lost = min(lost, missingCount + updates.rows.count)
+        // Each of the two comparisons may mistake some normal changes for losses, so take the smaller result.
+        let lostByCells = missingCount + updates.rows.count
+        lost = min(lost, lostByCells)
         if !updates.rows.isEmpty {
             rewrite = Rewrite(rows: updates.rows.count, columns: updates.columns, missingRows: missingCount)
         }
+        // Naming the updated columns tells the user that only they differ. That would be wrong if a whole row is gone.
         if missingCount == 0 { columns = updates.columns }
     }
 
@@ -137,10 +141,10 @@ struct RowComparison {
         return rows
     }
 
-    /// Returns those `updatedRows` whose new value in `column` quiet runs cannot explain.
+    /// Returns those `updatedRows` whose change in `column` is not normal for a healthy lab.
     ///
-    /// An update is explained if quiet runs update the same cell. All updates are explained if quiet runs update about
-    /// as many rows at random. That case is recorded in ``allowances``.
+    /// A change is normal if quiet runs update the same cell. If quiet runs update different rows each time, a limited
+    /// number of changes is normal in any rows. This function then adds that limit to ``allowances``.
     private mutating func unexplainedRows(
         _ updatedRows: [Int], in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes
     ) -> [Int] {
@@ -150,12 +154,13 @@ struct RowComparison {
         }
         guard !neverUpdatedInQuietRuns.isEmpty else { return [] }
 
-        let possibleAllowances = quietUpdates.compactMap { $0.allowance(for: updatedRows.count) }
-        guard var strictest = possibleAllowances.min(by: { $0.limit < $1.limit }) else {
+        // Each of these allowances is large enough for all updated rows. The report names the smallest.
+        let sufficientAllowances = quietUpdates.compactMap { $0.allowance(for: updatedRows.count) }
+        guard var smallest = sufficientAllowances.min(by: { $0.limit < $1.limit }) else {
             return neverUpdatedInQuietRuns
         }
-        strictest.column = column
-        allowances.append(strictest)
+        smallest.column = column
+        allowances.append(smallest)
         return []
     }
 }
@@ -166,10 +171,10 @@ private struct QuietUpdates {
     let key: Cells
     let changedRows: RowsChangedInQuietRuns
 
-    /// Returns the rows in which quiet runs have updated `column`.
+    /// Returns the updates that quiet runs have made in `column`, grouped by the columns that identify a row.
     ///
-    /// One quiet run may identify the rows by `id`, and another by `name`. The result has one element for each such
-    /// key.
+    /// The tool guesses the identifying columns from the data. So it may choose `id` in one quiet run, and `name` in
+    /// another.
     static func all(in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes) -> [QuietUpdates] {
         var updatesByKey: [QuietUpdates] = []
         for (updatedColumn, checksumLists) in churn.updatedKeys ?? [:] where updatedColumn.name == column {
@@ -221,15 +226,17 @@ private struct RowsChangedInQuietRuns {
 
     /// Whether quiet runs change different rows each time.
     ///
-    /// This is true for the sets `{a}` and `{b, c}`. It is false for `{a}` and `{a, b}`: a longer run may just add rows.
+    /// It is true if one run changes row 1, and another run changes rows 2 and 3. It is false if the other run changes
+    /// rows 1 and 2, because that run may only have lasted longer.
     var differEachTime: Bool {
         zip(changedSets, changedSets.dropFirst()).contains { smaller, larger in !smaller.isSubset(of: larger)
         }
     }
 
-    /// Whether quiet runs change more and more rows, such as `{a}`, then `{a, b}`, then `{a, b, c}`.
+    /// Whether the surveys of quiet runs have found at least three different sets of changed rows.
     ///
-    /// This needs at least three different sets of rows. With only two, `b` could be a row that changes once at boot.
+    /// That suggests that the app keeps changing further rows. Two sets are too few to show this, because they may
+    /// differ only in a row that changes at boot.
     var keepGrowing: Bool { changedSets.count > 2 }
 
     /// Returns permission for `changed` of `total` rows to differ; nil if that is far more than quiet runs change.
@@ -240,7 +247,8 @@ private struct RowsChangedInQuietRuns {
 
     /// Returns how many of `total` rows may change, or nil if no quiet run has changed a row.
     ///
-    /// The limit is an estimate of how many rows two quiet runs would change together, plus a small margin.
+    /// By chance, a case may change more rows than a quiet run did. So the limit is generous: it is about the number
+    /// of rows that would have changed after two quiet runs, one after the other.
     private func limit(among total: Int) -> Int? {
         // The last set is the largest.
         guard let changedInOneRun = changedSets.last?.count else { return nil }

@@ -1,5 +1,5 @@
 extension SurveyComparison {
-    /// Says whether one damaged or changed server, database or folder is restored.
+    /// One entry of the report: the result of checking a server, database or folder that the case has affected.
     package struct Account: Sendable, Equatable {
         /// The result, from the worst to the best: the data differs, was not checked, may differ, or is restored.
         package enum State: Sendable, CaseIterable { case different, notSeen, declared, back }
@@ -37,9 +37,12 @@ extension SurveyComparison {
         guard !differences.isEmpty else { return false }
         return differences.allSatisfy { finding in
             guard finding.isOfRecords, finding.gravity > .loss else { return false }
-            // For a small table, the cells must show that the rows were only updated (`.otherContent`).
-            // Other items have no checksums of cells, so assume that their changed rows were updated.
-            return finding.item.cells == nil || finding.gravity == .otherContent
+            // The survey has checksums of single cells only for small tables. Without them, an updated row looks the
+            // same as a deleted row plus a new one. Assume that it was updated.
+            let hasCellChecksums = finding.item.cells != nil
+            guard hasCellChecksums else { return true }
+            let wereRowsOnlyUpdated = finding.gravity == .otherContent
+            return wereRowsOnlyUpdated
         }
     }
 

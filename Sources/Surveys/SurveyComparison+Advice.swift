@@ -112,7 +112,8 @@ extension SurveyComparison {
             return "\(quoted(item.label)): {\(run)}"
         }
         var path = item.name
-        // A renamed file no longer has its old path, so the entry names its folder.
+        // `item.name` is the path before the fault. If the file was renamed, that path no longer exists, and the
+        // finding does not record the new path. So suggest the file's folder.
         if finding.doubt == .renamed, let slash = item.name.lastIndex(of: "/") {
             path = String(item.name[..<slash])
         }

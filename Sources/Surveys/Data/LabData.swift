@@ -16,13 +16,13 @@ package struct LabData: Sendable {
         /// It is in `/opt`, `/var/lib` or `/var/spool`, root owns all its files, and no service was seen to use them.
         package var isUnused = false
 
-        /// Whether this data is stored in the given folders.
+        /// Whether this is one of `folders`, or a server such as Redis that has all its files in `folders`.
         ///
-        /// A data folder must be one of `folders` itself. For a server without named databases, such as Redis, all its
-        /// files must be inside `folders`.
+        /// For a named database, such as `shop` in PostgreSQL, the result is always false.
         package func isAmong(_ folders: [String]) -> Bool {
             // The label of a folder is `MACHINE: PATH`.
-            if folders.contains(where: { label.hasSuffix(": \($0)") }) { return true }
+            let isOneOfFolders = folders.contains { folder in label.hasSuffix(": \(folder)") }
+            if isOneOfFolders { return true }
             let isServerWithoutDatabases = server != nil && database == nil
             guard isServerWithoutDatabases else { return false }
             return files.allSatisfy { file in folders.contains(where: file.path.isAt) }
@@ -201,20 +201,19 @@ package struct LabData: Sendable {
         return result
     }
 
-    /// Returns the folders of a machine whose content is all listed in `chosenIDs`, by their paths.
+    /// Returns the folders of a machine that contain no backup, and no data other than the chosen files.
     ///
-    /// A folder that contains a backup is left out.
+    /// Each key of the result is a folder's path.
     private func folders(on machine: String, containingOnly chosenIDs: Set<String>) -> [String: LabFile] {
         let files = everything.filter { $0.machine == machine }
         let pathsWithOtherContent = pathsWithContent(besides: chosenIDs, among: files, on: machine)
-        var folders: [String: LabFile] = [:]
-        for folder in files where folder.isFolder && !pathsWithOtherContent.contains(folder.path) {
-            // The survey does not list the files of Debian packages. So a folder such as /etc/nginx may have more
-            // content than the survey shows.
-            let mayContainPackages = folder.item == folder.root && folder.root.isOutsideDataFolders
-            if !mayContainPackages { folders[folder.path] = folder }
+        var foldersByPath: [String: LabFile] = [:]
+        for folder in files where folder.isFolder {
+            let mayHaveOtherContent =
+                pathsWithOtherContent.contains(folder.path) || folder.mayHaveUnlistedFiles
+            if !mayHaveOtherContent { foldersByPath[folder.path] = folder }
         }
-        return folders
+        return foldersByPath
     }
 
     /// Returns the paths of the backups, and of the non-empty files that are not in `chosenIDs`.
@@ -232,13 +231,14 @@ package struct LabData: Sendable {
 
     /// Returns the name that a report shows for a database, a volume or a data folder.
     ///
-    /// Normally this is its label. But suppose that `/srv/app` holds both uploads and a database. The uploads are then
-    /// named `/srv/app/uploads`, if they are all in that folder.
+    /// Normally this is its label, such as `app: /srv/app`. If that folder also contains a database, the label would
+    /// seem to include the database. So a more exact path is used if there is one, such as `app: /srv/app/uploads`.
     package func title(of part: Part) -> String {
-        guard !neighbours(of: part).isEmpty else { return part.label }
-        let ownPaths = paths(around: part.files)
-        guard ownPaths.count == 1 else { return part.label }
-        return "\(ownPaths[0].machine): \(ownPaths[0].path)"
+        let sharesFolderWithOtherData = !neighbours(of: part).isEmpty
+        guard sharesFolderWithOtherData else { return part.label }
+        let exactPaths = paths(around: part.files)
+        guard exactPaths.count == 1 else { return part.label }
+        return "\(exactPaths[0].machine): \(exactPaths[0].path)"
     }
 
     /// Whether `part` is an unused data folder of a database server, next to the folder that the server uses.
@@ -268,19 +268,29 @@ package struct LabData: Sendable {
         return filesInFolder.filter { $0.server != nil || $0.root.id != folder.id }
     }
 
-    /// Whether a path is in the live data of a service, and so is not a backup.
+    /// Whether a path belongs to the live data of a service.
     ///
-    /// A service may write to its own data files while a backup job runs. Those files must not count as the backup.
+    /// A service may write to its own files while a backup job runs. Those files are not the job's output.
     package func isNoCopy(_ path: String, on machine: String) -> Bool {
-        let isBackup = backups[machine, default: []].contains(where: path.isAt)
-        guard !isBackup else { return false }
-        return files.contains { file in
+        let isInBackupFolder = backups[machine, default: []].contains(where: path.isAt)
+        let isInDataOfService = files.contains { file in
             file.machine == machine && !file.services.isEmpty && path.isAt(file.path)
         }
+        // A service may keep backups inside its data folder. Those are not live data.
+        return isInDataOfService && !isInBackupFolder
     }
 }
 
 extension LabFile {
+    /// Whether this folder may contain files that the survey does not list.
+    ///
+    /// Outside the data folders, the survey skips the files that Debian packages have installed. This code assumes
+    /// that they are in the top folder of a program, such as `/etc/nginx`.
+    fileprivate var mayHaveUnlistedFiles: Bool {
+        let isTopFolder = item == root
+        return isTopFolder && root.isOutsideDataFolders
+    }
+
     /// Whether this file belongs to a database server, is a database itself, or is open for writing.
     fileprivate var isDatabaseOrOpen: Bool {
         server != nil || item.kind == .database || item.trace?.isOpen == true

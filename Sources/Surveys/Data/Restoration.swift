@@ -18,9 +18,9 @@ package struct Restoration: Sendable {
     package private(set) var paths: [Path] = []
     /// The Kubernetes volume claims in which the section has replaced files.
     package private(set) var claims: [String] = []
-    /// Whether the section may have only restarted database servers, without restoring anything.
+    /// Whether the section has restored no file outside the database servers.
     ///
-    /// A restart changes a server's files, just as a restore does. So this is true unless some other file was restored.
+    /// Such a section may have only restarted the servers, because a restart changes their files as a restore does.
     package let mayBeARestart: Bool
     /// Whether the section has replaced the files of replicas, and of no other server.
     package let isOfReplicas: Bool
@@ -47,51 +47,55 @@ package struct Restoration: Sendable {
             + files.restarted(before.items(.container), judgedBy: "pid")
 
         let restartedServers = files.restarted(before.items(.server), judgedBy: "process")
-        let replacedServers = restartedServers.filter { server in
+        let serversWithReplacedData = restartedServers.filter { server in
             files.hasReplacedData(of: server, hasKeptWrites: hasKeptWrites)
         }
-        let hasRestoredOtherFiles = !files.putBack.isEmpty
-        let hasSignOfRestore = hasRestoredOtherFiles || !replacedServers.isEmpty
-        // Restoring a small database changes few files, so it can look like a mere restart.
-        // If no restore was found at all, assume that each restarted server was restored.
-        servers = hasSignOfRestore ? replacedServers : restartedServers
-        mayBeARestart = !hasRestoredOtherFiles
-        isOfReplicas = !replacedServers.isEmpty && replacedServers.allSatisfy(\.isReplica)
+        let hasRestoredOrdinaryFiles = !files.restoredOutsideServers.isEmpty
+        if hasRestoredOrdinaryFiles || !serversWithReplacedData.isEmpty {
+            servers = serversWithReplacedData
+        } else {
+            // The surveys show no restored data. But the restore of a small database changes so few files that it can
+            // look like a restart. So assume that each restarted server was restored.
+            servers = restartedServers
+        }
+        mayBeARestart = !hasRestoredOrdinaryFiles
+        isOfReplicas = !serversWithReplacedData.isEmpty && serversWithReplacedData.allSatisfy(\.isReplica)
         addPathsAndClaims(of: files, in: before, backups: backups)
     }
 
-    /// Fills ``paths`` with the restored files, and ``claims`` with the restored Kubernetes claims.
+    /// Records where the section has restored data: Kubernetes claims in ``claims``, and all other places in ``paths``.
+    ///
+    /// - Parameter backups: The paths of the backup files on each machine. A folder that contains one is not recorded.
     private mutating func addPathsAndClaims(
         of files: RestoredFiles, in survey: LabSurvey, backups: [String: Set<String>]
     ) {
-        let serverLabels: Set<String?> = Set(servers.map(\.label))
-        let serverFiles = files.all.filter { serverLabels.contains($0.server) }
-        let restored = files.putBack + serverFiles
+        // A database server is restored as a whole, so all its files are treated as restored.
+        let restoredServerLabels: Set<String?> = Set(servers.map(\.label))
+        let serverFiles = files.all.filter { restoredServerLabels.contains($0.server) }
+        let allRestoredFiles = files.restoredOutsideServers + serverFiles
         // Each `root` is a volume, or a top folder such as /srv/album.
         for root in survey.items where root.kind != .database {
             guard let machine = root.about["machine"] else { continue }
-            guard restored.contains(where: { $0.isIn(root, of: survey) }) else { continue }
+            guard allRestoredFiles.contains(where: { $0.isIn(root, of: survey) }) else { continue }
             if let claim = root.claim {
                 claims.append(claim)
             } else {
                 let serverPaths = Self.paths(of: serverFiles, in: root, survey)
-                let otherPaths = Self.widenedPaths(
-                    of: files, in: root, survey, backups: backups[machine] ?? [])
+                let otherPaths = Self.restoredPathsOutsideServers(
+                    of: files, in: root, survey, backupPaths: backups[machine] ?? [])
                 paths += Self.outermost(of: serverPaths + otherPaths)
             }
         }
     }
 
-    /// Returns the restored paths in a volume or a folder, without the files of database servers.
-    ///
-    /// If at least half of the files in a folder were restored, the folder may be returned in place of its files.
-    /// A folder that contains `backups` is never returned.
-    private static func widenedPaths(
-        of files: RestoredFiles, in root: LabSurvey.Item, _ survey: LabSurvey, backups: Set<String>
+    /// Returns the restored files and folders in `root` that belong to no database server.
+    private static func restoredPathsOutsideServers(
+        of files: RestoredFiles, in root: LabSurvey.Item, _ survey: LabSurvey, backupPaths: Set<String>
     ) -> [Path] {
-        let restoredPaths = paths(of: files.putBack, in: root, survey)
+        let restoredPaths = paths(of: files.restoredOutsideServers, in: root, survey)
         let allPaths = paths(of: files.all, in: root, survey)
-        return widen(restoredPaths, below: root.path, among: allPaths, backups: backups)
+        // Shorten the list: `/srv/album/1.jpg` and `/srv/album/2.jpg` may become `/srv/album`.
+        return widen(restoredPaths, below: root.path, among: allPaths, backups: backupPaths)
     }
 
     /// Returns the paths of those `items` that are inside `root`, which is a volume or a folder such as `/srv/album`.
@@ -132,10 +136,10 @@ package struct Restoration: Sendable {
         }
     }
 
-    /// Whether a folder as a whole counts as restored, because at least half of its files were restored.
+    /// Whether a whole folder is treated as restored, because at least half of its files were restored.
     ///
-    /// A generated drill will delete the folder. So the result is false for a folder that holds backups, and for one
-    /// that many programs share, such as `/srv`.
+    /// `drillctl init` writes a drill whose fault deletes each restored folder. That fault must not delete backups, or
+    /// a folder that many programs share, such as `/srv`. So the result is false for such folders.
     private static func countsAsRestored(
         _ folder: String, restoredCount: Int, among all: [Path], backups: Set<String>
     ) -> Bool {
@@ -162,7 +166,7 @@ private struct RestoredFiles {
     /// All data files and data folders before the section ran, without caches and backups.
     let all: [LabSurvey.Item]
     /// The restored files, without the files of database servers.
-    let putBack: [LabSurvey.Item]
+    let restoredOutsideServers: [LabSurvey.Item]
     private let laterItems: [String: LabSurvey.Item]
 
     /// Finds the restored files, from the surveys before and after a section of the runbook.
@@ -175,9 +179,9 @@ private struct RestoredFiles {
             item.isData && !backups[item.place, default: []].contains(item.path)
         }
         let filesOutsideServers = all.filter { $0.server == nil }
-        putBack = filesOutsideServers.filter { old in
+        restoredOutsideServers = filesOutsideServers.filter { old in
             guard let new = laterItems[old.id] else { return false }
-            return old.isPutBack(as: new)
+            return LabSurvey.Item.looksRestored(before: old, after: new)
         }
     }
 
@@ -198,7 +202,7 @@ private struct RestoredFiles {
             // changed.
             if !hasKeptWrites(server), data.isMostlyNew(in: laterItems[data.id]) { return true }
             // A restored file inside the server's data folder also shows a restore.
-            let containsRestoredFile = putBack.contains { file in
+            let containsRestoredFile = restoredOutsideServers.contains { file in
                 file.place == data.place && file.path.hasPrefix("\(data.path)/")
             }
             if containsRestoredFile { return true }
@@ -227,20 +231,22 @@ extension LabSurvey.Item {
         return nearestFolder?.id == root.id
     }
 
-    /// Whether this item was restored from a backup.
+    /// Whether a file seems to have been restored from a backup, judging by two surveys of it.
     ///
-    /// This item is the state at the time of the backup, and `new` is the state after the restore.
-    fileprivate func isPutBack(as new: Self) -> Bool {
-        guard let oldTrace = trace, let newTrace = new.trace else { return false }
-        let isRewrittenAllTheTime = isRewrittenByProgram || kind == .database
+    /// - Parameters:
+    ///   - old: The file as it was when the backup was taken.
+    ///   - new: The same file after the runbook's section has run.
+    fileprivate static func looksRestored(before old: Self, after new: Self) -> Bool {
+        guard let oldTrace = old.trace, let newTrace = new.trace else { return false }
+        let isRewrittenAllTheTime = old.isRewrittenByProgram || old.kind == .database
         if isRewrittenAllTheTime {
+            // A write to a database's file is normal, so only a new creation time shows a restore.
             let wasDeletedAndCreatedAgain = oldTrace.born != newTrace.born
             return wasDeletedAndCreatedAgain
         }
-        // The backup was taken just before the restore. So a restored file was written, but has the same content.
-        // A file that an app has written would have new content.
+        // A restore writes the file again with its old content. A write by an app would change the content.
         let wasWritten = oldTrace.written != newTrace.written
-        let hasSameContent = facts["content"] == new.facts["content"] && rows == new.rows
+        let hasSameContent = old.facts["content"] == new.facts["content"] && old.rows == new.rows
         return wasWritten && hasSameContent
     }
 

@@ -117,7 +117,8 @@ package struct Protection {
         guard let primary = primaries.first else { return [] }
         let oldCountsByDatabase = oldServers.flatMap(\.subscribedTables).sorted { $0.key < $1.key }
         return oldCountsByDatabase.compactMap { database, oldCount in
-            // If the group has several primaries, it is enough that one of them fills the tables.
+            // Count the tables of this database that receive rows from a subscription. With several primaries, take the
+            // highest count.
             let newCount = primaries.compactMap { $0.subscribedTables[database] }.max() ?? 0
             guard newCount < oldCount else { return nil }
             let reason = primary.about["stopped subscriptions in \(database)"]
@@ -149,6 +150,7 @@ package struct Protection {
             let site = hostName.isEmpty ? "" : " to clients of \(hostName)"
             guard let new = newPort.certificates?[hostName] else {
                 let words = "\(program)no longer serves a certificate\(site)"
+                // The server may still be starting, so this problem may go away after a wait (`mayPass`).
                 return Lapse(aspect: "certificate", words: words, mayPass: true)
             }
             if let flaw = new.flaw(after: old) {
