@@ -166,8 +166,11 @@ package struct SurveyComparison: Sendable {
 
     /// Whether any item differs, or could not be checked.
     ///
-    /// An unchecked item does not count if the only reason is that too much of it changes by itself.
-    package var hasFindings: Bool { !differences.isEmpty || !unseen.allSatisfy(\.isMasked) }
+    /// Some items change so much by themselves that they can never be checked. Those "masked" items are ignored here.
+    package var hasFindings: Bool {
+        let hasUncheckedItem = unseen.contains { !$0.isMasked }
+        return !differences.isEmpty || hasUncheckedItem
+    }
 
     /// Whether a problem may go away after a wait, for example because a service is still starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
@@ -212,7 +215,8 @@ extension SurveyComparison {
         findOutdatedDeclarations(in: before, impact)
         compareItems(of: SurveyPair(before: before, after: after, impact: impact))
         findLostCachesAndBackups(impact)
-        // Folders in which too many damaged files could not be compared, because such files come and go by themselves.
+        // Temporary files, as in a mail queue, are not compared ("masked"). If the case has damaged many of them in one
+        // folder, report that folder as unchecked.
         add(impact.maskedFolders)
         // Replicas that have become a second primary server.
         add(before.secondPrimaries(in: after))
@@ -241,8 +245,8 @@ extension SurveyComparison {
     /// Looks for each item of the first survey in the second survey, and records the results.
     private mutating func compareItems(of surveys: SurveyPair) {
         let itemsByKind = Dictionary(grouping: surveys.before.items, by: \.kind)
-        // The order matters: `allCases` lists servers and tables before files. A server's missing file only counts as
-        // lost if there is a problem with the server's data, so that data must be compared first.
+        // A database server may delete its own files. Such a file is only reported as lost if the server's tables have
+        // changed too. So the tables must be compared before the files, and `allCases` lists them in that order.
         for kind in LabSurvey.Kind.allCases {
             for old in itemsByKind[kind, default: []] {
                 // Caches and backups are compared later, and only by their file names.
@@ -265,8 +269,10 @@ extension SurveyComparison {
             recordAsChangingByItself(old)
         } else if impact.alsoDisappearsInQuietRuns(old) {
             recordAsChangingByItself(old)
+            // This loss does not fail the case, but the report may mention it. If the item's whole folder is gone, the
+            // report names only the folder.
             let isMissingOnItsOwn = new == nil && !impact.isGoneWithItsFolder(old)
-            if isMissingOnItsOwn { excuse(ItemChange(missing: old), of: old, impact) }
+            if isMissingOnItsOwn { noteHarmlessLoss(ItemChange(missing: old), of: old, impact) }
         } else if let server = surveys.serverThatKeepsItsData(in: old) {
             compareServerFile(old, with: new, of: server, impact)
         } else if let new {
@@ -307,7 +313,7 @@ extension SurveyComparison {
         _ old: LabSurvey.Item, with new: LabSurvey.Item?, of server: LabSurvey.Item, _ impact: Impact
     ) {
         if let new {
-            compareRemainingServerFile(old, with: new, of: server)
+            compareProperties(ofServerFile: old, with: new, of: server)
             return
         }
         guard !old.isOutsideDataFolders else { return }
@@ -321,12 +327,12 @@ extension SurveyComparison {
         differences.contains { $0.item.server == label }
     }
 
-    /// Checks that a server's file or folder has kept its properties, such as owner and mode.
-    private mutating func compareRemainingServerFile(
-        _ old: LabSurvey.Item, with new: LabSurvey.Item, of server: LabSurvey.Item
+    /// Checks that a data file or folder of a server, such as a database, has kept properties such as owner and mode.
+    private mutating func compareProperties(
+        ofServerFile old: LabSurvey.Item, with new: LabSurvey.Item, of server: LabSurvey.Item
     ) {
-        // Items outside the data folders are skipped, with one exception: the files of a server whose data is read with
-        // a dump command. One of those files may be the server's private key.
+        // The survey reads some programs with a dump command, and cannot tell what each of their files is for. Such a
+        // file may be a private key, so it is checked even outside the data folders.
         let mayContainKey = old.kind == .file && server.isDumped
         if old.isOutsideDataFolders, !mayContainKey { return }
         let changesOfQuietRuns = churn.changes[old.id] ?? Churn.Changes()
@@ -348,7 +354,8 @@ extension SurveyComparison {
         }
 
         declared.append(ItemFinding(item: old, changes: changes, rewrite: comparison.rows?.rewrite))
-        // A file may have an allowed new mode, but the same content. The report can then still list it as restored.
+        // The report lists the damaged items that are restored. If only a property such as the file mode differs, and
+        // the user allows that, the item still belongs in that list. `recordUnchanged` adds it.
         let hasContentChanged = changes.contains { Self.contentAspects.contains($0.aspect) }
         if !hasContentChanged { recordUnchanged(withoutAllowedChanges, impact) }
     }
@@ -392,13 +399,16 @@ extension SurveyComparison {
         var aspects: [Aspect] = []
         for change in changes {
             aspects.append(change.aspect)
-            // A file that may get new content must still keep its old lines, unless `mayDiffer` allows other lines too.
+            // Allowing a file's content to change does not allow the file to lose lines. That needs a second entry in
+            // `mayDiffer`, for the aspect `lines`. So look for that entry too.
             if change.aspect == .content { aspects.append(.lines) }
         }
         return aspects + (item.columns ?? []).map(Aspect.column)
     }
 
-    /// Adds a finding for a changed item, unless Git pushes explain the changes.
+    /// Adds a finding for a changed item, unless the item is a Git server's table and new commits explain the change.
+    ///
+    /// A Git server such as Gitea has a table with one row for each repository, and updates that row at each push.
     private mutating func recordChanged(_ comparison: ItemComparison, changes: [ItemChange], _ impact: Impact)
     {
         let old = comparison.old
@@ -423,42 +433,54 @@ extension SurveyComparison {
     ///
     /// - Parameter inStableColumns: The comparison of the table without the columns that change in quiet runs.
     private static func isExplainedByPushes(_ inStableColumns: ItemComparison, _ impact: Impact) -> Bool {
+        // A push only updates columns such as `updated_at`. It cannot explain a change in any other column.
         guard inStableColumns.changes.isEmpty else { return false }
         let inAllColumns = ItemComparison(old: inStableColumns.old, new: inStableColumns.new)
+        // `lost` includes updated rows, because their old values are gone.
         guard let changedRowCount = inAllColumns.rows?.lost else { return false }
-        return changedRowCount <= impact.grownRepositories
+        let repositoriesWithNewCommits = impact.grownRepositories
+        return changedRowCount <= repositoriesWithNewCommits
     }
 
-    /// Records an item in which no difference was found.
+    /// Decides what the report says about an item in which the comparison has found no difference.
+    ///
+    /// The comparison ignores rows that change by themselves. So the item is not always proven to be intact.
     private mutating func recordUnchanged(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
-        noteAcceptedRowChanges(of: comparison, impact)
-        // Rows that change by themselves were ignored. If too many were ignored, damage could go unnoticed.
+        noteIgnoredRows(of: comparison, impact)
+        // `masked` is nil unless so many rows were ignored that damage could hide among them.
         if let tooManyIgnoredRows = comparison.masked {
             let wasDamagedByCase = impact.hasHit(old)
-            if wasDamagedByCase { return add(tooManyIgnoredRows, in: old) }
+            if wasDamagedByCase { return recordAsUnchecked(old, because: tooManyIgnoredRows) }
+            // The case has not damaged this item, so a note for the user is enough.
             allowances.append(
                 "In `\(old.label)`, \(tooManyIgnoredRows.words). Damage to them is not noticed.")
         }
+        // If the case had damaged the item, the report must say whether the item is restored.
         if impact.needsProofOfRestore(comparison) { recordWhetherRestored(comparison, impact) }
     }
 
-    /// Tells the user which changes of rows or lines were accepted because they also happen in quiet runs.
-    private mutating func noteAcceptedRowChanges(of comparison: ItemComparison, _ impact: Impact) {
+    /// Notes for the report which rows or lines the comparison has ignored, because they also change in quiet runs.
+    ///
+    /// These notes do not affect the verdict.
+    private mutating func noteIgnoredRows(of comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
         if let rowsOrLines = comparison.rows ?? comparison.lines {
             allowances += rowsOrLines.allowances.map { $0.words(for: old) }
         }
+        // A text file whose lines are not compared at all needs no note about missing lines.
         let areAllLinesIgnored = comparison.ignoring.aspects.contains(.lines)
-        // Rows may be gone for a harmless reason, as expired sessions are. The user is still told about them.
-        if !areAllLinesIgnored, let loss = comparison.goneRows { excuse(loss, of: old, impact) }
+        if areAllLinesIgnored { return }
+        // Mention the ignored rows or lines that are gone, such as expired sessions.
+        if let loss = comparison.goneRows { noteHarmlessLoss(loss, of: old, impact) }
     }
 
     /// Records a damaged item as restored, unless too little of it could be compared.
     private mutating func recordWhetherRestored(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
         if let whyUnchecked = comparison.doubt { return add(ItemFinding(item: old, doubt: whyUnchecked)) }
-        // An ordinary folder may exist again and still be empty. So its files are listed as restored, not the folder.
+        // `back` lists the restored items. A folder whose files are compared one by one is left out, because an
+        // existing folder proves nothing about its files.
         if !old.isFolderOfSeparateItems { back.append(old) }
         if impact.hasLostModificationTime(comparison) { retimed.append(old) }
     }
@@ -469,14 +491,16 @@ extension SurveyComparison {
 extension SurveyComparison {
     /// Records each log, cache and backup that has lost files.
     ///
-    /// Most of these losses are only warnings, and go to ``tolerated``.
+    /// Such a loss is usually only a warning. It fails the case if, for example, the runbook has deleted backups.
     private mutating func findLostCachesAndBackups(_ impact: Impact) {
         for loss in impact.lostCachesAndBackups {
-            let isOnlyWarning = !loss.failsCase && !allowed.cover(loss.finding.item)
-            if isOnlyWarning {
+            let isAllowedByUser = allowed.cover(loss.finding.item)
+            let needsOnlyWarning = !loss.failsCase
+            // A loss that the user has allowed does not even need a warning.
+            if needsOnlyWarning, !isAllowedByUser {
                 tolerated.append(loss.finding)
             } else {
-                // This loss is serious, or the user has listed it under `mayDiffer`. `add` handles both.
+                // `add` puts an allowed loss into `declared`, and a loss that fails the case into `differences`.
                 add(loss.finding)
             }
         }
@@ -505,6 +529,7 @@ extension SurveyComparison {
     private mutating func findUnreadFiles(in before: LabSurvey) {
         for failure in before.unread {
             let concernsFiles = failure.kinds.contains(.file)
+            // Workloads exist only in Kubernetes. So a failure to read them is about the cluster, and not a machine.
             let concernsKubernetes = failure.kinds.contains(.workload)
             guard concernsFiles, !concernsKubernetes else { continue }
             let machine = LabSurvey.Item(.machine, failure.place, in: failure.place)
@@ -512,10 +537,10 @@ extension SurveyComparison {
         }
     }
 
-    /// Finds the entries of `mayDiffer` (the differences that the user allows) that are outdated.
+    /// Records the outdated entries of `mayDiffer`, which lists the differences that the user allows.
     ///
     /// A user may have listed a server's data files there, because the survey could not check them. If the survey now
-    /// reads that server's data with a dump command, the entry is outdated.
+    /// reads that server's data with a dump command, the entry is outdated. It is reported, but it still takes effect.
     private mutating func findOutdatedDeclarations(in before: LabSurvey, _ impact: Impact) {
         let serversCheckedByDump = before.items(.server).filter { $0.isDumped && !allowed.cover($0) }
         for server in serversCheckedByDump {
@@ -524,9 +549,9 @@ extension SurveyComparison {
             guard !entries.isEmpty else { continue }
             outdatedDeclarations[server.label] = entries.sorted()
             usedDeclarations.formUnion(entries)
-            // Outdated `mayDiffer` entries still apply. If they name every damaged file, the server may lose its data.
-            let mayLoseItsData = damagedFiles.allSatisfy(allowed.cover)
-            if mayLoseItsData { declaredServers.insert(server.label) }
+            // If the user allows every damaged file of a server to differ, that also allows the loss of its data.
+            let isDataLossAllowed = damagedFiles.allSatisfy(allowed.cover)
+            if isDataLossAllowed { declaredServers.insert(server.label) }
         }
     }
 }
@@ -562,10 +587,11 @@ extension SurveyComparison {
     }
 
     /// Records an item as unchecked, because too much of it changes by itself.
-    private mutating func add(_ masked: Masked, in item: LabSurvey.Item) {
+    private mutating func recordAsUnchecked(_ item: LabSurvey.Item, because masked: Masked) {
         let finding = ItemFinding(item: item, doubt: .masked(masked))
         let columns = masked.columns.map(Aspect.column)
-        // The user can accept this by naming all the unchecked columns in `mayDiffer`.
+        // If the user has listed every unchecked column under `mayDiffer`, the finding goes to `declared`, where it
+        // does not affect the verdict.
         let areColumnsAllowed = !columns.isEmpty && columns.allSatisfy { allows($0, of: item) }
         if areColumnsAllowed {
             declared.append(finding)
@@ -577,7 +603,7 @@ extension SurveyComparison {
     /// Records a loss that also happens in a quiet run, and so does not fail the case.
     ///
     /// Nothing is recorded if the case has not damaged the item, or if the user has listed the item under `mayDiffer`.
-    private mutating func excuse(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
+    private mutating func noteHarmlessLoss(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
         guard impact.hasHit(item), !allows(item) else { return }
         excused.append(ItemFinding(item: item, changes: [loss]))
     }
@@ -588,8 +614,7 @@ extension SurveyComparison {
     private mutating func allows(_ finding: ItemFinding) -> Bool {
         let item = finding.item
         if allows(item) { return true }
-        // A finding without changes is about content that could not be checked. `mayDiffer` must then allow other
-        // content.
+        // If a finding lists no changes, the item's content could not be checked. Treat that content as changed.
         let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
         if aspects.allSatisfy({ allows($0, of: item) }) { return true }
         // In a large table, the rows were only counted, so their values are unchecked. The user can accept that with a

@@ -96,7 +96,7 @@ package struct SurveyRequest: Encodable, Sendable {
         if let first { earlier = itemsToReadAgain(from: first).map(Known.init) }
     }
 
-    /// Picks the items of the first survey that this request must know about.
+    /// Picks the items of the first survey that are sent with this request, so that the same things are read again.
     ///
     /// Files and folders are picked only if the request reads files. Those on other machines are skipped.
     private func itemsToReadAgain(from first: LabSurvey) -> [LabSurvey.Item] {
@@ -104,8 +104,9 @@ package struct SurveyRequest: Encodable, Sendable {
         let otherMachines = Set(first.items(.machine).map(\.place)).subtracting([place])
         return first.items.filter { item in
             guard item.hasFileMetadata else { return Self.isNeededByEveryRequest(item) }
-            let hasDetailsForReader = !item.about.isEmpty
-            return readsFiles && hasDetailsForReader && !otherMachines.contains(item.place)
+            // `about` has the details that are needed to read a file in the same way again, such as its path.
+            let hasDetails = !item.about.isEmpty
+            return readsFiles && hasDetails && !otherMachines.contains(item.place)
         }
     }
 
@@ -129,7 +130,9 @@ package struct SurveyRequest: Encodable, Sendable {
     /// The source code of the readers, by the names of their Python modules.
     package static let modules = Python.Survey.modules
 
-    /// Returns the standard input for ``command``: one line of JSON for the request, and one for the source code.
+    /// Returns the standard input for ``command``, which starts the Python program that takes the survey.
+    ///
+    /// The input has two lines of JSON: this request, and the source code of the program's modules.
     package func input() throws -> String {
         try Self.line(of: self) + Self.sources.get()
     }

@@ -4,7 +4,7 @@
 struct TableChanges {
     /// The old values of the columns that identify a row, such as `id`.
     ///
-    /// These columns are found by matching updated rows. If no row could be matched, all compared columns are the key.
+    /// ``KeySearch`` guesses these columns from the data. If it finds none, all compared columns together are the key.
     let key: Cells
     /// The numbers of the rows whose value has changed, by the name of the column.
     ///
@@ -101,12 +101,12 @@ private struct KeySearch {
         if areRowsStillMissing, couldAllBeUpdated { tryUnchangedColumnsAsKey() }
     }
 
-    /// Tries the unchanged columns together as the key.
+    /// Tries to match old rows with their updated versions by all the columns whose values have not changed.
     private mutating func tryUnchangedColumnsAsKey() {
         let changedColumns = old.columns(changedIn: new)
         let unchangedColumns = columns.filter { !changedColumns.contains($0) }
-        // A key must normally be unique. The exception is an update of nearly every row (over 90%), as in a migration.
-        // Duplicate keys are then accepted, provided that the first column, usually the id, is unchanged.
+        // Two rows may be equal in all these columns, and the match is then a guess. Allow that only if the change
+        // looks like a migration: it has updated over 90% of the rows, and has kept the first column.
         let haveNearlyAllChanged = 10 * unchangedRowCount < oldRowCount
         let hasFirstColumn = unchangedColumns.first == columns.first
         tryKey(unchangedColumns, mayRepeat: hasFirstColumn && haveNearlyAllChanged)

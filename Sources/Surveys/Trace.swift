@@ -13,10 +13,11 @@ struct Trace: Codable, Sendable, Equatable {
     var modified: Int?
     /// Whether a process has the file open for writing.
     var isOpen: Bool?
-    /// The pair `[born, written]` for each file in a folder, by the file's name.
+    /// Two numbers for each file in a folder, by the file's name, which show whether that file was touched.
     ///
-    /// It is recorded for a folder that a program keeps rewriting, such as a database's data folder. For a cache or a
-    /// backup, only the file names matter, so each value is `[]`.
+    /// The first number changes when the file is created again, and the second with every change of the file. In a
+    /// cache or a backup, only the names matter, so the arrays are empty. The dictionary is nil for a folder whose
+    /// files are surveyed one by one.
     var files: [String: [Int]]?
     /// The names of the files that a process has open for writing.
     var openFiles: Set<String>?
@@ -43,7 +44,8 @@ struct Trace: Codable, Sendable, Equatable {
 
     /// Whether the traced file or folder itself was deleted and created again.
     private func isItselfCreatedAgain(in later: Trace) -> Bool {
-        // Only an ordinary folder, whose files are surveyed one by one, has no `written`.
+        // The property `written` marks the last change. For an ordinary folder it is nil, because each file in such a
+        // folder has its own trace.
         let isOrdinaryFolder = written == nil
         // An overlay file system copies a folder at the first write in it. The folder then looks new although nobody
         // has deleted it, so an ordinary folder never counts as created again.
