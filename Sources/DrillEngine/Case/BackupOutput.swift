@@ -66,9 +66,10 @@ final class BackupOutput: Sendable {
         }
     }
 
-    /// Shows the operator the full verdict, saves the machines' logs, and says where the output file is.
+    /// Shows the user the full verdict, saves the machines' logs, and says where the output file is.
     ///
-    /// The verdict in the evidence omits texts that may quote the backup. The full verdict includes them.
+    /// A drill can restore a real backup of production, so its errors may contain confidential data. The verdict in the
+    /// evidence leaves such texts out. The full verdict includes them.
     func end(with record: CaseRecord, logs: [JournalEntry.Logged]) {
         guard isWanted else { return }
         var uncensored = record
@@ -79,13 +80,13 @@ final class BackupOutput: Sendable {
             "\(title): all output is in \(path); it may quote your data, so delete it after use")
     }
 
-    /// Saves the texts of a verdict and prints them; its effects and notes are only printed with `--verbose`.
+    /// Prints a verdict and saves it in the output file; its effects and notes are only printed with `--verbose`.
     private func report(_ verdict: Verdict) {
         for effect in verdict.change?.effects ?? [] { add("\(effect.sign) \(effect.what)  \(effect.detail)") }
         for note in verdict.notes ?? [] { add("note: \(note)") }
         for warning in verdict.warnings ?? [] { show("warning: \(warning)") }
-        // A phase that shows an error to the user stores only the placeholder `withheld` in the reason. Printing that
-        // reason would add nothing.
+        // An error may contain confidential data from a backup of production. A phase prints such an error at once, and
+        // puts only a placeholder into the verdict. So a reason with that placeholder tells the user nothing new.
         let isReasonAlreadyShown = verdict.reason.contains(CaseRecord.withheld)
         if verdict.result != .passed, !isReasonAlreadyShown {
             show("\(verdict.result.rawValue): \(verdict.reason)")

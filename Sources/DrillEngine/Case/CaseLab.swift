@@ -29,8 +29,8 @@ struct CaseLab: Sendable {
     ///
     /// The machines may need these secrets after a boot, so such an edit is a reason to test a reboot.
     let secretStore: FolderChanges
-    /// Notices whether the operator's secrets have changed since `learnSecrets()` last passed them to the journal.
-    private let unlearnedSecrets: FolderChanges
+    /// Notices when the operator's secrets change, because the journal must know a new secret to hide it in the logs.
+    private let secretsWatch: FolderChanges
     private let secrets: [String: String]
 
     /// Prepares a case, and writes a temporary `unproven` verdict to the evidence.
@@ -50,7 +50,7 @@ struct CaseLab: Sendable {
         newRecord = record
         let safe = system.sandbox.safe
         secretStore = FolderChanges(in: safe)
-        unlearnedSecrets = FolderChanges(in: safe)
+        secretsWatch = FolderChanges(in: safe)
         secrets = try draft.secrets(safe)
         let redactor = try Redactor(secrets)
         evidence =
@@ -72,9 +72,9 @@ struct CaseLab: Sendable {
         record.ledger.slowStores = system.stores.slow
         record.host.isEmulating = record.draft.sandbox.accelerator == Accelerator.emulation.rawValue
         record.draft.started = earlier?.verdict.started ?? record.draft.started
-        // A `.gate` only checks that a healthy lab is like production, so it needs no store.
-        let needsStore = record.draft.kind != .gate
-        if system.stores.names.isEmpty, needsStore {
+        // A verdict of kind `.gate` says whether a healthy lab is like production. That comparison needs no writes.
+        let isComparisonWithProduction = record.draft.kind == .gate
+        if system.stores.names.isEmpty, !isComparisonWithProduction {
             record.draft.hasNoStore = true
             let hasMachines = !(system.sandbox.provider is NoMachines)
             if hasMachines { record.draft.note("The lab has no store, so no loss of writes was measured.") }
@@ -121,7 +121,7 @@ struct CaseLab: Sendable {
 
     /// Passes the sandbox's current secrets to the journal, which redacts them from now on.
     @Sendable func learnSecrets() {
-        guard unlearnedSecrets.hasChanged() else { return }
+        guard secretsWatch.hasChanged() else { return }
         // A section may leave unreadable files in the secret store. That must not prevent the verdict.
         try? evidence.journal.learn(draft.secrets(system.sandbox.safe))
     }

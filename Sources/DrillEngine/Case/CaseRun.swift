@@ -97,9 +97,8 @@ public actor CaseRun {
     private func useFinalCheck(of scenario: Scenario) { self.scenario?.expect = scenario.expect }
 
     /// Runs the phases in order, and turns their `Objection` into the public error ``DrillEnding``.
-    ///
-    /// If the recovery has just been left to a person, that is recorded first.
     private func run(_ phases: any Phase...) async throws {
+        // With `drillctl break`, the user repairs the lab by hand. `handOver` is the phase that records this.
         if let handOver = handOver.take() { try await runner.run([handOver]) }
         do { try await runner.run(phases) } catch let objection as Objection {
             throw DrillEnding(objection)

@@ -101,7 +101,8 @@ final class HostWatch: Sendable {
         let secondsOutsideQueue = span.upperBound - span.lowerBound - queued
         let wasPaused = secondsOutsideQueue > pauseSeconds
         if wasPaused { return Delay(span: span, share: 0) }
-        // The process was not paused. So a small share of a processor means overload, by the host or by the sandbox.
+        // A thread that gets little processor time shows an overloaded host. If the sandbox itself causes that load,
+        // the host is not to blame.
         let isStarvedByHost = share < starvingShare && !isOwnLoad()
         return isStarvedByHost ? Delay(span: span, share: share) : nil
     }

@@ -24,7 +24,9 @@ struct SectionPlayer: Sendable {
     var bindings: [String: String] = [:]
     /// Wrong values that the simulated operator types in place of secrets, by the secret's name; only tests set this.
     var slips: [String: String] = [:]
-    /// Where the steps' output goes if it may quote a backup of production; if nil, the output goes to the journal.
+    /// Receives the steps' output in place of the journal, if that output must stay out of the evidence.
+    ///
+    /// It is set when a drill restores a real backup of production, because a step may then print confidential data.
     var backupOutput: BackupOutput?
     /// A check that must succeed before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}
@@ -119,12 +121,11 @@ struct SectionPlayer: Sendable {
         return JournalEntry(.stepFinished(record))
     }
 
-    /// Returns why the case must end after a manual step has failed, for example because the host cannot start a machine.
+    /// Converts the error of a manual step into a reason to end the case, such as "the host cannot start a machine".
     ///
-    /// Returns nil if the runbook may be to blame. The step then counts as an ordinary failed step.
+    /// Returns nil if the runbook may be to blame. The step is then treated like any other failed step.
     private static func objection(toManualStep error: any Error, at step: ManualAction) -> Objection? {
-        // An `Objection` already says how the case ends, so pass it on. For example, `beforeTouchingMachines` throws
-        // one.
+        // An `Objection` is already a reason to end the case.
         if let objection = error as? Objection { return objection }
         return ending(ofManualStep: error, at: step).map { Objection($0, cause: .section) }
     }
@@ -134,30 +135,29 @@ struct SectionPlayer: Sendable {
     /// Returns nil if the runbook may be to blame, for example if it switches on a machine without a disk.
     static func ending(ofManualStep error: any Error, at step: ManualAction) -> DrillEnding? {
         if let ending = error as? DrillEnding { return ending }
-        guard isOutsideRunbooksControl(error, at: step) else { return nil }
+        if mayBeCausedByRunbook(error, at: step) { return nil }
         return .unproven("the simulated operator's manual step failed: \(error)")
     }
 
-    /// Whether this program or the host has caused the error of a manual step, so that the runbook is not to blame.
-    private static func isOutsideRunbooksControl(_ error: any Error, at step: ManualAction) -> Bool {
+    /// Whether the runbook may be to blame for the error of a manual step; false if `drillctl` or the host caused it.
+    private static func mayBeCausedByRunbook(_ error: any Error, at step: ManualAction) -> Bool {
         let isNewMachine = step == .replace
         switch error {
         case let error as MachineError:
             // The runbook is to blame only if it tries to switch on a machine whose disk the fault has destroyed.
-            return !error.isLostForGood
+            return error.isLostForGood
         case let error as ControlError:
             // If an existing machine does not boot, an earlier runbook step may have broken it. A replacement machine
             // is untouched, so the runbook cannot have broken that one.
-            let mayBeBrokenByRunbook = error.guestDidNotComeUp && !isNewMachine
-            return !mayBeBrokenByRunbook
+            return error.guestDidNotComeUp && !isNewMachine
         case is WaitError, is BoundaryError:
-            return true
-        case is DrillError:
-            // When a machine is replaced, this error means that this program could not install the operator's SSH key.
-            // In any other manual step, the runbook may have caused the error.
-            return isNewMachine
-        default:
             return false
+        case is DrillError:
+            // On a new machine, a `DrillError` means that `drillctl` could not install the operator's SSH key. The
+            // runbook is not to blame for that.
+            return !isNewMachine
+        default:
+            return true
         }
     }
 

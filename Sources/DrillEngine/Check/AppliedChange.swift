@@ -60,12 +60,12 @@ package protocol ScheduledJobs: Sendable {
     /// The jobs' results are cached. This text is part of the cache key, so that a new program does not use old results.
     var program: String { get }
 
-    /// Runs the jobs one after another, and returns the data that they have saved.
+    /// Runs the jobs one after another, and reports which databases and folders each job has saved.
     ///
     /// - Parameters:
     ///   - changed: The paths of the files that a change has written, by the machine's name.
-    ///   - afterEach: Is called after each job, before the next one starts. It may take a survey of the lab, and returns
-    ///     true if it has done so.
+    ///   - afterEach: Is called after each job. It must return true if it has surveyed the lab. A survey reads the
+    ///     databases as a backup does, and those reads must not be credited to the next job.
     func run(
         in sandbox: Sandbox, surveyedAs survey: LabSurvey, changed: [String: Set<String>],
         afterEach: (@Sendable (EndedJob) async -> Bool)?, say: @Sendable (String) -> Void

@@ -7,10 +7,10 @@ import Surveys
 /// Measures how the base's lab behaves without a change, usually in a single sandbox, and caches the result.
 struct BaseStudy: Sendable {
     /// The measurements of the base so far; each property is nil until it has been measured or found in the cache.
-    private struct Known {
-        var plainRuns: [QuietRun]?
-        var saved: SavedData?
-        var specification: Specification?
+    private struct Measurements {
+        var quietRuns: [QuietRun]?
+        var savedByJobs: SavedData?
+        var answers: Specification?
     }
 
     let quietRuns: QuietRuns
@@ -32,33 +32,35 @@ struct BaseStudy: Sendable {
             lab: lab, cache: fixture.environment.cache, shared: fixture.plainQuietRuns, mayReboot: mayReboot)
     }
 
-    /// Returns the base's quiet runs, its answers to clients' requests, and the data that its jobs save.
-    ///
-    /// Each of the three comes from the cache if possible. If the quiet runs are not cached, one sandbox tries to
-    /// measure all three. Whatever is still missing after that is measured in a sandbox of its own.
+    /// Returns the base's quiet runs, its answers to clients' requests, and the data that its scheduled jobs save.
     func result(in place: QuietRuns.Place) async throws -> UnchangedLab {
-        var known = try await Known(
-            plainRuns: quietRuns.cachedPlainRuns(), saved: lab.cachedData(savedBy: jobs),
-            specification: quietRuns.cachedSpecification())
-        if known.plainRuns == nil { try await tryMeasuringAll(&known, in: place) }
+        var known = try await Measurements(
+            quietRuns: quietRuns.cachedPlainRuns(), savedByJobs: lab.cachedData(savedBy: jobs),
+            answers: quietRuns.cachedSpecification())
+        // If the quiet runs are not cached, they need a sandbox. To save time, measure the rest there too.
+        if known.quietRuns == nil { try await tryMeasuringAll(&known, in: place) }
+
+        // Each measurement that is still missing now gets a sandbox of its own.
         let plainRuns =
-            if let runs = known.plainRuns { runs } else { try await quietRuns.plain(in: place, say: say) }
-        let specification = try await Result.ofBase {
-            if let specification = known.specification { return specification }
+            if let runs = known.quietRuns { runs } else { try await quietRuns.plain(in: place, say: say) }
+        // `ofBase` turns an error into `.failure`, so that the change can still be checked without the answers.
+        let answers = try await Result.ofBase {
+            if let knownAnswers = known.answers { return knownAnswers }
             return try await quietRuns.specification(in: place, say: say)
         }
-        return try await UnchangedLab(
-            plainRuns: plainRuns, saved: savedData(known.saved, in: place), specification: specification)
+        let saved = try await savedData(known.savedByJobs, in: place)
+        return UnchangedLab(plainRuns: plainRuns, saved: saved, specification: answers)
     }
 
-    /// Starts one sandbox, and adds all that can be measured in it to `known`.
+    /// Starts a sandbox of the base, and tries to take all the measurements of `known` in that one sandbox.
     ///
-    /// It only throws if the run is interrupted. After any other error, the caller measures what is still missing.
-    private func tryMeasuringAll(_ known: inout Known, in place: QuietRuns.Place) async throws {
+    /// If a measurement fails, the earlier results stay in `known`, and the caller measures the rest. An error is only
+    /// thrown if the program is being stopped.
+    private func tryMeasuringAll(_ known: inout Measurements, in place: QuietRuns.Place) async throws {
         say("running the base without the change, to see what it does by itself, answers and saves")
         do {
-            try await ScratchLab.with(lab.restore(in: place), of: lab.profile) { scratch in
-                try await measure(&known, in: scratch)
+            try await ScratchLab.with(lab.restore(in: place), of: lab.profile) { baseLab in
+                try await measure(&known, in: baseLab)
             }
         } catch  where !isInterrupted {
             Reporter.shared.quote("one sandbox has not shown all of the base", of: lab.title)
@@ -68,63 +70,81 @@ struct BaseStudy: Sendable {
     /// Whether the whole run is being stopped, so that an error says nothing about the base.
     private var isInterrupted: Bool { Task.isCancelled || OpenSandboxes.areClosing }
 
-    /// Measures the base in one sandbox: it makes the quiet runs, records the answers to requests, and runs the jobs.
+    /// Measures how the lab behaves without the change, and stores the results in `known` and in the cache.
     ///
-    /// The scheduled jobs run last, because they may change the lab.
-    private func measure(_ known: inout Known, in scratch: ScratchLab) async throws {
-        guard let system = scratch.system as? any QuestionedSystem else { return }
-        var sandbox = try await QuietSandbox(scratch, of: lab, plan: quietRuns.plainPlan)
-        // Make the first quiet run, which has no reboot. `keep` stores a result in the cache.
-        let firstRun = try await quietRuns.keep(sandbox.complete(quietRuns.plainPlan.stages[0]))
-        // Send requests to the lab, and record its answers. Then check whether the requests have changed data.
-        var specification = try await Specification(of: system, surveyedAs: sandbox.first)
-        specification.leavesNoTrace = try await isUnchanged(scratch, since: firstRun, in: sandbox)
+    /// It measures which data changes by itself, how the lab answers requests such as those for web pages, and which
+    /// data the scheduled jobs back up.
+    private func measure(_ known: inout Measurements, in baseLab: ScratchLab) async throws {
+        guard let system = baseLab.system as? any QuestionedSystem else { return }
 
-        let bootRun = try await runWithReboot(in: &sandbox)
-        known.plainRuns = try await usableRuns(
-            firstRun, bootRun, requestsChangedData: !specification.leavesNoTrace)
+        // 1. Make a quiet run without a reboot. `keep` stores a result in the cache.
+        var quietRunner = try await QuietSandbox(baseLab, of: lab, plan: quietRuns.plainPlan)
+        let planWithoutReboot = quietRuns.plainPlan.stages[0]
+        let firstRun = try await quietRuns.keep(quietRunner.complete(planWithoutReboot))
+
+        // 2. Send the requests that a client would send, and record the answers in a `Specification`.
+        var answers = try await Specification(of: system, surveyedAs: quietRunner.first)
+        answers.leavesNoTrace = try await isUnchanged(baseLab, since: firstRun, madeBy: quietRunner)
+
+        // 3. Make a quiet run with a reboot.
+        let bootRun = try await runWithReboot(in: &quietRunner)
+        known.quietRuns = try await acceptedRuns(
+            firstRun, bootRun, wasDataChangedBetweenRuns: !answers.leavesNoTrace)
         let hasBootFailed = bootRun?.id == QuietRun.idOfFailure
-        // A server may make a new key or certificate at each boot. So ask again, and drop the answers that differ.
-        if bootRun != nil, !hasBootFailed { try await specification.confirm(in: system) }
-        await quietRuns.keep(specification)
-        known.specification = specification
 
-        if !hasBootFailed, known.saved == nil { known.saved = try await lab.run(jobs, in: scratch) }
+        // 4. A server may make a new key or certificate at each boot. So ask again, and drop the answers that differ.
+        if bootRun != nil, !hasBootFailed { try await answers.confirm(in: system) }
+        await quietRuns.keep(answers)
+        known.answers = answers
+
+        // 5. Run the scheduled jobs. They come last, because they may change the lab.
+        if !hasBootFailed, known.savedByJobs == nil {
+            known.savedByJobs = try await lab.run(jobs, in: baseLab)
+        }
     }
 
-    /// Surveys the lab again, and returns whether it is unchanged since `quietRun`.
-    private func isUnchanged(_ scratch: ScratchLab, since quietRun: QuietRun, in sandbox: QuietSandbox)
-        async throws -> Bool
-    {
-        let newSurvey = try await scratch.survey(after: sandbox.first)
+    /// Surveys `baseLab` again, and returns whether it is unchanged since the end of `quietRun`.
+    ///
+    /// - Parameter quietRunner: Has made `quietRun` in `baseLab`, and still has the surveys of that run.
+    private func isUnchanged(
+        _ baseLab: ScratchLab, since quietRun: QuietRun, madeBy quietRunner: QuietSandbox
+    ) async throws -> Bool {
+        let surveyAtStartOfRun = quietRunner.first
+        let surveyAtEndOfRun = quietRunner.running
+        // Every later survey is given the lab's first survey, so that it reads the same things.
+        let newSurvey = try await baseLab.survey(after: surveyAtStartOfRun)
         // Ignore the data that has changed by itself during the quiet run (its `churn`).
-        let comparison = SurveyComparison(from: sandbox.running, to: newSurvey, churn: quietRun.churn)
+        let comparison = SurveyComparison(from: surveyAtEndOfRun, to: newSurvey, churn: quietRun.churn)
         return !comparison.hasFindings
     }
 
-    /// Makes the second quiet run, which reboots the machines; returns nil if the plan has no such run.
+    /// Makes a quiet run that reboots the machines; returns nil if the plan allows no reboot.
     ///
     /// If the run fails, the returned `QuietRun` records the error. This only throws if the program is being stopped.
     private func runWithReboot(in sandbox: inout QuietSandbox) async throws -> QuietRun? {
+        // The plan has one stage for each quiet run: first one without a reboot, and then perhaps one with a reboot.
         guard let bootStage = quietRuns.plainPlan.stages.dropFirst().first else { return nil }
         do { return try await sandbox.complete(bootStage) } catch  where !isInterrupted {
             return QuietRun(bootStage, endedBy: error)
         }
     }
 
-    /// Returns the base's quiet runs: `firstRun`, and the run with a reboot (`bootRun`) if there is one.
+    /// Returns two quiet runs of one sandbox as a list, or nil if the second run is misleading and must be repeated.
     ///
-    /// A successful `bootRun` is also cached. But if test requests have changed data before it, it cannot be trusted.
-    /// The result is then nil, and the caller must repeat that run.
-    private func usableRuns(_ firstRun: QuietRun, _ bootRun: QuietRun?, requestsChangedData: Bool)
+    /// - Parameters:
+    ///   - firstRun: The run without a reboot.
+    ///   - bootRun: The second run, which reboots the machines; nil if there was none. If it is good, it is cached.
+    ///   - wasDataChangedBetweenRuns: Whether the caller has changed data, for example by requesting a web page.
+    private func acceptedRuns(_ firstRun: QuietRun, _ bootRun: QuietRun?, wasDataChangedBetweenRuns: Bool)
         async throws -> [QuietRun]?
     {
         guard let bootRun else { return [firstRun] }
+        // A failed run contains only its error and no measurement, so it cannot mislead.
         let hasBootFailed = bootRun.id == QuietRun.idOfFailure
         if hasBootFailed { return [firstRun, bootRun] }
-        // Test requests were sent to the lab just before `bootRun`. If they changed data, `bootRun` wrongly shows that
-        // this data changes by itself. Later cases would then miss damage to it, so the run is discarded.
-        if requestsChangedData { return nil }
+        // A quiet run assumes that every change since the sandbox's first survey has happened by itself. If we have
+        // changed data ourselves, that is wrong, and later cases would ignore damage to this data.
+        if wasDataChangedBetweenRuns { return nil }
         return try await [firstRun, quietRuns.keep(bootRun)]
     }
 

@@ -48,8 +48,8 @@ package struct ChangeFailure: Sendable {
         self.broken = broken
         let explanation: Explanation = "\(error)"
         self.error = explanation.lines.joined(separator: "\n")
-        // The timeout is kept so that the verdict can blame a busy host for it. If a service has died, more time would
-        // not have helped, so the timeout is dropped.
+        // `wait` records a wait that has timed out, so that the verdict can blame a busy host. But if a service has
+        // died, more time would not have helped, and the host is not to blame.
         let hasDeadService = broken.contains(where: \.hasDied)
         self.wait = hasDeadService ? nil : wait
         let errorLines = (error as? DrillError)?.headline.map { [$0] } ?? explanation.lines

@@ -4,7 +4,7 @@ import Judges
 import Machines
 import Runbooks
 
-/// Applies a project's change to the lab of its base while clients write; each verdict has a sandbox of its own.
+/// Applies a project's change to the lab of its base, while clients write to that lab.
 ///
 /// Although the lab is built from the base, the verdicts are evidence about the files of the changed project.
 package struct ChangeRun: Sendable {
@@ -53,7 +53,7 @@ package struct ChangeRun: Sendable {
         return Dictionary(rows.map { ($0.drill, $0.section) }) { _, last in last }
     }
 
-    /// Builds the base's lab, or takes it from the cache; its verdicts will count for `project`.
+    /// Builds the lab of `base`, which is the project before the change, or takes that lab from the cache.
     private static func prepareLab(of base: DrillEnvironment, toJudge project: DrillEnvironment) async throws
         -> DrillFixture
     {
@@ -64,6 +64,7 @@ package struct ChangeRun: Sendable {
         ) {
             try await base.prepare()
         }
+        // The change will be applied to this lab. So record the verdicts as evidence about the changed project.
         fixture.subject = project
         fixture.preparedAt = commit
         return fixture
@@ -114,8 +115,8 @@ package struct ChangeRun: Sendable {
     ///
     /// It returns nil if a second sandbox can measure the base while the change is being applied.
     private func studyBaseFirstIfNeeded() async throws -> UnchangedLab? {
-        // Measuring the base in parallel saves time, but needs room for two sandboxes. It is also impossible if a drill
-        // restores data before the change, because that drill already needs the measurements.
+        // Measuring the base in parallel saves time, but needs room for two sandboxes. And if the user wants a backup
+        // restored before the change (`restore`), the measurements are needed right after that restore.
         let canStudyMeanwhile = await hasRoom(forSandboxes: 2) && restore == nil
         if canStudyMeanwhile { return nil }
         return try await studyBase(in: .queue)
@@ -137,8 +138,8 @@ package struct ChangeRun: Sendable {
     /// reverted (`.takenBack`), and the verdict is about that second step.
     ///
     /// - Parameters:
-    ///   - knownBase: The measurements of the lab without the change; nil if a second sandbox is still taking them.
-    ///   - pendingBase: A task that returns the same measurements as soon as they are ready.
+    ///   - knownBase: The measurements of the lab without the change, if they were taken in advance; otherwise nil.
+    ///   - pendingBase: Delivers those measurements in both situations. It is awaited only after the change is applied.
     private func play(
         _ variant: Verdict.ChangeVariant?, in checks: CheckRun, knowing knownBase: UnchangedLab?,
         awaiting pendingBase: Task<UnchangedLab, any Error>
@@ -148,6 +149,7 @@ package struct ChangeRun: Sendable {
         try await change.review(in: checks)
         guard await checks.holds else { return await checks.note("Nothing was applied.") }
         try await checks.runner.run(openingPhases(for: variant))
+        // The user can ask to apply the change to restored data. A drill then restores a backup first.
         let answersAfterRestore = try await restoreFirst(in: checks, knowing: knownBase)
         try await checks.runner.run(preparation(for: variant) + [StartClients()])
         let judgedChange = variant == .takenBack ? change.reverted : change
@@ -174,7 +176,7 @@ package struct ChangeRun: Sendable {
         ]
     }
 
-    /// Returns the phases that check the lab's data, logins, services and writes after a change.
+    /// Returns the phases that check that a change has kept the data, SSH access, the services and the clients' writes.
     private func basicChecks(of change: any AppliedChange, against base: UnchangedLab) -> [any Phase] {
         // `KeepRunning` waits until each restarted service has run for 30 s. It comes after the survey and the login, so
         // that a part of this time has already passed.
@@ -186,15 +188,13 @@ package struct ChangeRun: Sendable {
 
     /// Returns the phases that check the lab's answers, its scheduled jobs and a reboot.
     private func furtherChecks(
-        of change: any AppliedChange, expecting answers: Result<Specification, Objection>
+        of change: any AppliedChange, expecting expectedAnswers: Result<Specification, Objection>
     ) -> [any Phase] {
-        // `Ask` sends clients' requests to the lab, and records the answers. It runs before the jobs, and again at the
-        // end. The first `Ask` is skipped if its requests might change data, because a later survey would see that as
-        // damage.
-        [
-            Ask(base: answers, isEarly: true), RunJobs(jobs: jobs), RebootOrSurvey(change: change),
-            Ask(base: answers),
-        ]
+        // `Ask` sends clients' requests to the lab, and compares the answers with the expected ones. With `isEarly`, it
+        // does nothing if the requests might change data, because the next survey would report that as damage.
+        let askBeforeJobs = Ask(base: expectedAnswers, isEarly: true)
+        let askAtEnd = Ask(base: expectedAnswers)
+        return [askBeforeJobs, RunJobs(jobs: jobs), RebootOrSurvey(change: change), askAtEnd]
     }
 
     /// Returns the phases that take the survey with which the lab is later compared.
@@ -205,25 +205,27 @@ package struct ChangeRun: Sendable {
         let survey = SurveyBase(change: change)
         return switch variant {
         case nil: [survey]
-        // Survey after the change, because applying it a second time must alter nothing more.
+        // The caller will apply the change a second time, which must alter nothing. So survey between the two times.
         case .appliedTwice: [applyFirst, survey]
         // Survey before the change, because reverting it must bring the lab back to that state.
         case .takenBack: [survey, applyFirst]
         }
     }
 
-    /// Runs the `restore` drill, and then records the lab's answers to clients' requests.
+    /// Restores a backup with a drill, if the user wants the change to be applied to restored data.
     ///
-    /// Restored data may change the lab's pages, so the base's answers no longer apply.
+    /// Restored data may alter what the lab answers, such as its web pages. So the answers are recorded again.
     ///
-    /// - Parameter unchanged: The measurements of the base; always given if `restore` is set.
-    /// - Returns: The answers, or why they are not known. Nil if `restore` is nil, or the lab takes no requests.
+    /// - Parameter unchanged: The measurements of the lab without the change. They show which answers vary by
+    ///   themselves. They are always given if the user wants a restore.
+    /// - Returns: The new answers, or why they are unknown. Nil without a restore, or if the lab takes no requests.
     private func restoreFirst(in checks: CheckRun, knowing unchanged: UnchangedLab?) async throws -> Result<
         Specification, Objection
     >? {
-        guard let restore, let unchanged else { return nil }
-        try await checks.runner.run([SurveyBase(change: change), restore])
+        guard let restoringDrill = restore, let unchanged else { return nil }
+        try await checks.runner.run([SurveyBase(change: change), restoringDrill])
         guard let system = checks.system as? any QuestionedSystem else { return nil }
+        // A `Specification` is a list of requests with their answers. `ofBase` only turns an error into `.failure`.
         return try await .ofBase {
             var restoredAnswers = try await Specification(of: system, surveyedAs: system.settledSurvey())
             // Answers that vary by themselves in the base, for example at each boot, cannot be compared.

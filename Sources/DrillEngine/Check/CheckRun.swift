@@ -16,7 +16,8 @@ package struct CheckRun: Sendable {
     /// - Parameters:
     ///   - quietRuns: Shows what changes in the lab by itself; nil if no surveys are compared.
     ///   - recordings: A folder in which the case's record is saved for this project's own tests; nil to save none.
-    ///   - round: `.second` if `body` runs a drill before the change that is judged.
+    ///   - round: Usually `.only`. If a drill first prepares the lab, that drill is the first round, and the checks are
+    ///     the `.second`.
     static func run(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
         quietRuns: QuietRuns? = nil, recordings: String? = nil, round: CaseLab.Round = .only,

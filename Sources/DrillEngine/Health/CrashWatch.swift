@@ -48,7 +48,9 @@ struct CrashWatch: Sendable {
         return Outcome(down: suspects.filter(\.isRestarting), didWait: true)
     }
 
-    /// The seconds until all `suspects` will have run for long enough, plus a small margin; at most 5 s.
+    /// Returns how many seconds to wait before the services that may be in a crash loop (`suspects`) are read again.
+    ///
+    /// The pause ends just after a crash loop can be ruled out for all of them, but lasts at most 5 s.
     private func pauseBeforeNextReading(of suspects: [Service]) -> Double {
         let longestSecondsLeft = suspects.map(secondsLeft).max() ?? 0
         return min(longestSecondsLeft + 0.5, 5)
