@@ -52,12 +52,13 @@ struct ProbeMonitor: Sendable {
 
     /// Returns the seconds to wait before a probe's next check; a slower check gets a longer pause.
     private func pauseSeconds(for name: String, isFailing: Bool, checkSeconds: Double) -> Double {
-        // The pause is the duration of the last check times a factor. A long pause would overstate an outage, so a
-        // failing probe gets a small factor. It is 0 if the length of the outage can fail the case.
-        let factorWhileFailing = judged.contains(name) ? 0 : 4
-        // To limit the load, a healthy probe pauses 4 times as long as its check took, multiplied by the number of
-        // probes. All probes together are then busy about a quarter of the time.
-        let factor = isFailing ? factorWhileFailing : 4 * probes.count
+        let mustMeasureOutageExactly = judged.contains(name)
+        if isFailing && mustMeasureOutageExactly { return 0 }
+        // To limit the load, healthy probes pause so long that together they are busy about a quarter of the time.
+        let factorWhileHealthy = 4 * probes.count
+        // A failing probe is checked more often, because a long pause would make its outage look longer.
+        let factorWhileFailing = 4
+        let factor = isFailing ? factorWhileFailing : factorWhileHealthy
         return min(checkSeconds * Double(factor), pauses.upperBound)
     }
 

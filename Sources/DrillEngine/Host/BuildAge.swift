@@ -8,26 +8,26 @@ package struct BuildAge {
     /// The files and folders from which the drills and their engine are compiled, relative to the checkout.
     package static let sources = SourceDigest.harness + ["Drills"]
 
-    /// When the program was built; if its file is not found, this is nil and every source counts as newer.
+    /// When the program was built; nil if the program's file was not found.
     ///
-    /// After `make build`, this is when the build began. After `swift build`, it is when the program was linked, so a
-    /// source that was edited during that build wrongly counts as older.
-    let current: Date?
+    /// After `make build`, this is the start of the build. After `swift build`, only the time of linking is known, so
+    /// an edit that was made during that build goes unnoticed.
+    let builtAt: Date?
 
     /// The age of the program that this process runs.
     package static var own: BuildAge { BuildAge(of: Bundle.main.executablePath) }
 
-    init(current: Date?) { self.current = current }
+    init(current: Date?) { builtAt = current }
 
     /// Finds out when the program at this path was built.
     ///
     /// The start of the build is used if it is known. Otherwise the date of the program's file is used.
     init(of program: String?) {
         guard let program, let linked = Self.modified(program) else {
-            current = nil
+            builtAt = nil
             return
         }
-        current = Self.startOfBuild(of: program, linkedAt: linked) ?? linked
+        builtAt = Self.startOfBuild(of: program, linkedAt: linked) ?? linked
     }
 
     /// Returns when `make build` began to build a program; nil if the program was last built without `make`.
@@ -46,11 +46,12 @@ package struct BuildAge {
 
     /// The path of the first source that is newer than the program; nil if there is none.
     package func newerSource(in checkout: String, below sources: [String] = sources) -> String? {
-        let builtAt = current ?? .distantPast
+        // If the time of the build is unknown, treat every source as newer than the program.
+        let buildTime = builtAt ?? .distantPast
         let paths = sources.lazy.flatMap { source in files(at: "\(checkout)/\(source)") }
         return paths.first { path in
             guard let modified = Self.modified(path) else { return false }
-            return modified > builtAt
+            return modified > buildTime
         }
     }
 

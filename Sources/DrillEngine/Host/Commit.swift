@@ -27,20 +27,20 @@ public struct Commit: Sendable, Equatable {
             "status", "--porcelain", "--untracked-files=all", "--ignore-submodules=none",
         ])
         // Git can be told to hide a new or edited file from `git status`. A drill would still compile or run that file.
-        let hasHiddenNewFiles = hasExcludedFiles(checkout, asking: git)
+        let hasHiddenNewFiles = hasUntrackedSources(checkout, asking: git)
         let mayHaveHiddenEdits = hasMarkedFiles(checkout, asking: git)
         return status != "" || hasHiddenNewFiles || mayHaveHiddenEdits
     }
 
-    /// Whether a drill could use an untracked file; true if git fails.
+    /// Whether this tool's own repository has a source file that was never added to git; true if git fails.
     ///
-    /// A file that a `.gitignore` lists is not counted. A file that only the user's own settings hide, such as
-    /// `.git/info/exclude`, is counted.
-    private static func hasExcludedFiles(_ checkout: Checkout, asking git: Git) -> Bool {
-        // This check is only for this tool's own repository. In a user's repository, files that git ignores never reach
-        // the sandbox, so a drill cannot use them.
+    /// Unlike `git status`, this also finds a file that a personal setting hides, such as `.git/info/exclude`.
+    private static func hasUntrackedSources(_ checkout: Checkout, asking git: Git) -> Bool {
+        // A user's repository needs no such search. There, a file that is hidden from `git status` is never copied into
+        // the sandbox.
         let isUsersRepository = checkout.kind == .repository
         if isUsersRepository { return false }
+        // Skip only the files that a `.gitignore` lists. Those rules are committed, so everyone can see them.
         let command = ["ls-files", "--others", "--exclude-per-directory=.gitignore", "--"]
         guard let untrackedFiles = git.answer(command + checkout.drilledFolders) else { return true }
         return !untrackedFiles.isEmpty

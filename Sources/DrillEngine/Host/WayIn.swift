@@ -14,7 +14,9 @@ public struct WayIn: Sendable, Codable {
     /// The start of a command line that runs a program on the operator's side of the sandbox.
     private let door: [String]
 
-    /// Sets up the operator's side of a lab, and writes the file that tells other processes how to enter it.
+    /// Leaves a way into a lab, by writing the file `way-in.json` into the sandbox's folder.
+    ///
+    /// Another process can read that file to run commands on the operator's side, which this function also sets up.
     ///
     /// - Throws: An error of the file system.
     public static func leave(to system: any SystemUnderTest) throws {
@@ -37,7 +39,7 @@ public struct WayIn: Sendable, Codable {
 }
 
 extension WayIn {
-    /// Reads the details from a sandbox's folder; returns nil if the owner has not written them yet.
+    /// Reads the file that says how to enter the sandbox in `folder`; returns nil if that file is not written yet.
     public init?(folder: String) {
         guard let way = saved(WayIn.self, at: Self.file(in: folder)) else { return nil }
         self = way

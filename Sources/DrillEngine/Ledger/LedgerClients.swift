@@ -229,8 +229,8 @@ package final class LedgerClients: Sendable {
         var testDataPrefix = ""
         for bytes in data.split(separator: UInt8(ascii: "\n")) {
             guard let line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
-            // Test data is made from a prefix, which only the client's first line states. Remember it, to recognize
-            // test data in the later lines.
+            // The clients' test values must stay in the journal. They are computed from `prefix`, which appears only in
+            // the line that a client logs when it starts. So remember `prefix` for the later lines.
             testDataPrefix = line.prefix ?? testDataPrefix
             cleanedJournal += try Self.withoutLabOutput(line, testDataPrefix: testDataPrefix).encoded()
         }

@@ -1,7 +1,10 @@
 import Evidence
 import Foundation
 
-/// The verdicts of earlier mutation runs of the same lab, with which an interrupted run can resume.
+/// The verdicts that `drillctl mutate` has saved earlier for the same lab.
+///
+/// That command runs a case many times, each time with one thing removed, such as a step of the runbook. After an
+/// interruption, it reuses these verdicts instead of starting again.
 struct EarlierMutations: Sendable {
     /// The verdicts, with those of the newest run first.
     private var verdicts: [Verdict] = []

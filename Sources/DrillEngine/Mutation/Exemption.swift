@@ -6,13 +6,13 @@ import Runbooks
 ///
 /// To test whether the setting is needed, the case is run without it.
 enum Exemption: Hashable {
-    /// Two runs whose verdicts are compared to see whether an exemption is needed.
+    /// Two runs that show whether a case needs a setting such as `skipRestart`: one without it, and one with it.
     struct Trial {
-        /// The case or variant that is run with the exemption removed.
+        /// The case to run with the tested setting, such as `skipRestart`, removed.
         let without: DrillCase
-        /// The case or variant that is run with the exemption in place.
+        /// The case to run as its author wrote it, with the tested setting (such as `skipRestart`) in place.
         ///
-        /// This run must pass. Otherwise, a failure without the exemption does not show that the exemption is needed.
+        /// If even this run fails, the trial cannot show that the setting helps.
         let asWritten: DrillCase
     }
 
@@ -55,11 +55,11 @@ enum Exemption: Hashable {
         }
     }
 
-    /// Returns the pairs of runs that test whether a case needs this exemption.
+    /// Returns the pairs of runs that show whether a case needs this setting, such as `skipRestart`.
     ///
-    /// Each pair (a trial) has one run without the exemption and one with it. Some exemptions only matter in a
-    /// bad-night variant, so their trials run that variant.
+    /// A pair usually names the same case twice. The caller runs that case first without the setting, and then with it.
     func trials(of one: DrillCase) -> [Trial] {
+        // A bad-night variant has an `obstacle` if something prevents it from running.
         let runnableVariants = one.variants.filter { $0.variant?.obstacle == nil }
         switch self {
         case .once:
@@ -74,25 +74,26 @@ enum Exemption: Hashable {
         case .skipBadNight(let kind, _):
             let couldRunVariant = one.night?.obstacles[kind] == nil
             guard couldRunVariant else { return [] }
-            // The exemption skips this variant. So the run without the exemption is the variant, and the run with the
-            // exemption is the ordinary case.
-            let skippedVariant = one.with(NightVariant(kind, of: one.name))
-            return [Trial(without: skippedVariant, asWritten: one)]
+            // To test `skipBadNight`, run the variant that it skips. Compare that with the ordinary case.
+            let variant = one.with(NightVariant(kind, of: one.name))
+            return [Trial(without: variant, asWritten: one)]
         }
     }
 
-    /// Returns the reason why this exemption is needed; nil if the two verdicts do not show that it is.
+    /// Returns the reason why a case needs this setting, such as `skipRestart`; nil if the verdicts show no need.
     ///
-    /// It is needed if the case passes with it, and does not pass without it. A `mayDiffer` entry is also needed if it
-    /// prevents a warning about its item.
+    /// The setting is needed if the case passes with it, and does not pass without it.
     ///
     /// - Parameters:
-    ///   - without: The verdict of the run without the exemption.
-    ///   - asWritten: The verdict of the run with the exemption.
+    ///   - without: The verdict of the run without the setting.
+    ///   - asWritten: The verdict of the run with the setting.
     func need(in without: Verdict, asWritten: Verdict) -> String? {
-        let areComparable = asWritten.result == .passed && isAnswered(by: without)
-        guard areComparable else { return nil }
+        let passesWithSetting = asWritten.result == .passed
+        guard passesWithSetting else { return nil }
+        let isConclusiveWithoutSetting = isAnswered(by: without)
+        guard isConclusiveWithoutSetting else { return nil }
         if without.result != .passed { return without.reason }
+        // Both runs have passed. A `mayDiffer` entry is still needed if removing it causes a warning.
         if case .mayDiffer = self { return Self.warningAboutItem(allowedIn: asWritten, warnedOfIn: without) }
         return nil
     }
@@ -115,33 +116,35 @@ enum Exemption: Hashable {
 }
 
 extension Exemption: Alteration {
-    /// Whether the verdict of a run without this exemption can be used to decide if the exemption is needed.
+    /// Whether a verdict answers the question "does the case need this setting?".
     ///
-    /// `passed` and `failed` can always be used. `unproven` can be used only if its cause is a check that the exemption
-    /// would have skipped.
+    /// `passed` and `failed` always answer it. `unproven` answers it only if the setting could have avoided that
+    /// result.
+    ///
+    /// - Parameter verdict: The verdict of a run in which the setting, such as `skipRestart`, was removed.
     func isAnswered(by verdict: Verdict) -> Bool {
         if verdict.result != .unproven { return true }
-        // The case is unproven because the survey could not compare some data. The exemption may be there to avoid
-        // exactly that, so this verdict is usable.
+        // This run had one setting of the case removed, and its survey could not compare some data. That is a real
+        // result, because the author may have added the setting to avoid exactly this problem.
         if verdict.cause == .notSeen { return true }
         switch self {
         case .once, .mayDiffer:
             return false
         case .skipBadNight:
-            // The variant's fault could not be injected or confirmed. That may be why the manifest skips it.
+            // We ran a bad-night variant that `skipBadNight` normally skips. If the fault did not work in that run, we
+            // have found a reason to skip the variant.
             return verdict.cause == .fault || verdict.cause == .notConfirmed
         case .skipRestart:
-            // The verdict is usable if the reboot made the case unproven, because `skipRestart` skips the reboot.
+            // We removed `skipRestart`, so the lab was rebooted. If that reboot made the case unproven, we have found a
+            // reason to keep `skipRestart`.
             return verdict.cause == .restart
         }
     }
 
-    /// Labels the plan as a run without this exemption, for example "without skipRestart".
-    ///
-    /// If the exemption is a step's `once` mark, this also removes the mark from the plan's section. `applied(to:)`
-    /// removes `mayDiffer` and `skipRestart`.
+    /// Prepares the plan for a run without this setting, and gives it a label such as "without skipRestart".
     func apply(to plan: inout DrillPlan) {
         plan.mutation = "without \(name)"
+        // Of all the settings that can be removed, only a step's `once` mark is stored in the plan.
         if case .once(let line) = self { plan.section = plan.section.removingOnce(at: line) }
     }
 

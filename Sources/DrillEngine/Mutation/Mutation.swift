@@ -32,10 +32,11 @@ public enum Mutation: Sendable, Hashable {
         }
     }
 
-    /// Whether a correct drill gives this verdict when it runs the case with this mutation.
+    /// Whether `verdict` is the expected result of this control, for example `failed` for an empty section.
     func expects(_ verdict: Verdict, of one: DrillCase) -> Bool {
         switch self {
         case .none, .without:
+            // The unchanged case must pass. A run without one step (`.without`) is not a control, and never gets here.
             return verdict.result == .passed
         case .faultOff:
             return verdict.cause == .notConfirmed

@@ -105,7 +105,7 @@ public final class MutationRun: Sendable {
     private func result(ofControl mutation: Mutation, in one: DrillCase) async throws
         -> MutationReport.Control
     {
-        let verdict = try await mutation == .none ? asWritten(one) : verdict(of: mutation, in: one)
+        let verdict = try await mutation == .none ? verdictOfUnchanged(one) : verdict(of: mutation, in: one)
         return MutationReport.Control(mutation, of: one, verdict)
     }
 
@@ -124,15 +124,16 @@ public final class MutationRun: Sendable {
         return MutationReport.StepResult(step, without: verdicts)
     }
 
-    /// Finds out which exemptions of the cases, such as `skipRestart`, are really needed, by running without each one.
+    /// Finds out which exemptions are really needed, by running the cases without each one.
     ///
+    /// An exemption is a setting that switches off a check. For example, `skipRestart` switches off the reboot test.
     /// The results are sorted by the name of their first case, and then by the name of the exemption.
     package func exemptions() async throws -> [MutationReport.ExemptionResult] {
         let casesOfExemption = try casesByExemption()
         let runCount = Self.maximumRunCount(toTest: casesOfExemption)
         progress.withLock { counts in counts.maximumTotal = counts.done + runCount }
 
-        try await cacheFirstUnchangedVerdicts(for: casesOfExemption)
+        try await runBaselinesInAdvance(for: casesOfExemption)
         let results = try await Self.sideBySide(Array(casesOfExemption)) { exemption, cases in
             try await self.result(of: exemption, in: cases)
         }
@@ -141,10 +142,10 @@ public final class MutationRun: Sendable {
         }
     }
 
-    /// Returns how many runs it can take to test these exemptions.
+    /// Returns the most runs that it can take to test whether these settings, such as `skipRestart`, are needed.
     ///
-    /// Each comparison needs one run without the exemption, and one run of the unchanged case. An unchanged case runs
-    /// only once, even if several comparisons use it.
+    /// A trial compares two runs: one without the setting, and one of the unchanged case. Trials of the same case share
+    /// the unchanged run.
     private static func maximumRunCount(toTest casesOfExemption: [Exemption: [DrillCase]]) -> Int {
         let trials = casesOfExemption.flatMap { exemption, cases in cases.flatMap(exemption.trials) }
         let unchangedCases = Set(trials.map(\.asWritten))
@@ -163,75 +164,80 @@ public final class MutationRun: Sendable {
         return casesOfExemption
     }
 
-    /// Runs the first case of each exemption with nothing changed, and caches the verdicts.
+    /// Runs some unchanged cases in advance, and caches their verdicts.
     ///
-    /// The exemptions are later tested in parallel, and each test needs the verdict of its unchanged case. Without this
-    /// cache, two tests could run the same case at the same time.
-    private func cacheFirstUnchangedVerdicts(for casesOfExemption: [Exemption: [DrillCase]]) async throws {
+    /// Settings such as `skipRestart` are later tested in parallel, each against the verdict of an unchanged case. With
+    /// an empty cache, several of those tests would start the same case at the same time.
+    private func runBaselinesInAdvance(for casesOfExemption: [Exemption: [DrillCase]]) async throws {
+        // Take only the first case of each setting. Its test may end after that case, and never need the others.
         var firstCases: Set<DrillCase> = []
         for (exemption, cases) in casesOfExemption {
             if let trial = exemption.trials(of: cases[0]).first { firstCases.insert(trial.asWritten) }
         }
-        _ = try await Self.sideBySide(Array(firstCases)) { one in try await self.asWritten(one) }
+        _ = try await Self.sideBySide(Array(firstCases)) { one in try await self.verdictOfUnchanged(one) }
     }
 
-    /// Finds out whether an exemption is needed, by comparing runs without it to runs with it.
+    /// Finds out whether any of `cases` needs a setting that switches off a check, such as `skipRestart`.
     ///
-    /// The comparisons are made one after another, until one of them shows that the exemption is needed.
+    /// Each trial runs one case without the setting and with it. The setting is needed if the case passes only with it.
     private func result(of exemption: Exemption, in cases: [DrillCase]) async throws
         -> MutationReport.ExemptionResult
     {
         var result = MutationReport.ExemptionResult(exemption: exemption.name, cases: cases.map(\.name))
         var remainingTrials = ArraySlice(cases.flatMap(exemption.trials))
         while let trial = remainingTrials.popFirst() {
-            guard let objection = try await objection(toRemoving: exemption, in: trial) else { continue }
-            result.finding = objection.finding
-            result.reason = objection.reason
-            if objection.finding == .needed { break }
+            guard let outcome = try await reasonToKeep(exemption, in: trial) else { continue }
+            result.finding = outcome.finding
+            result.reason = outcome.reason
+            // After the finding `unproven`, go on, because a later trial may still show a need.
+            if outcome.finding == .needed { break }
         }
         let skippedRunCount = remainingTrials.count
         progress.withLock { $0.maximumTotal -= skippedRunCount }
         return result
     }
 
-    /// Compares a run without an exemption to a run with it, to see whether the exemption can be removed.
+    /// Looks for a reason to keep a setting such as `skipRestart`, by running a case without the setting and with it.
     ///
-    /// - Returns: The finding `needed` or `unproven` with its reason; nil if the runs give no reason to keep the exemption.
-    private func objection(toRemoving exemption: Exemption, in trial: Exemption.Trial) async throws
+    /// - Returns: The finding `needed` or `unproven`, with its reason; nil if this case does not need the setting.
+    private func reasonToKeep(_ exemption: Exemption, in trial: Exemption.Trial) async throws
         -> (finding: MutationReport.StepResult.Need, reason: String)?
     {
-        let without = try await verdict(of: exemption, in: trial.without)
-        // The case passes without the exemption, and has no warnings. So it does not need the exemption, and no second
-        // run is needed for comparison.
-        if without.result == .passed, without.warnings == nil { return nil }
+        let withoutSetting = try await verdict(of: exemption, in: trial.without)
+        // If the case passes without the setting and has no warnings, there is no reason to keep the setting.
+        if withoutSetting.result == .passed, withoutSetting.warnings == nil { return nil }
 
-        let with = try await asWritten(trial.asWritten)
-        if let reason = exemption.need(in: without, asWritten: with) { return (.needed, reason) }
-        if let reason = Self.whyUnproven(exemption, without: without, asWritten: with) {
+        let withSetting = try await verdictOfUnchanged(trial.asWritten)
+        if let reason = exemption.need(in: withoutSetting, asWritten: withSetting) {
+            return (.needed, reason)
+        }
+        if let reason = Self.whyUnproven(exemption, without: withoutSetting, asWritten: withSetting) {
             return (.unproven, reason)
         }
         return nil
     }
 
-    /// Returns the reason why two runs of a case could not decide whether an exemption is needed.
+    /// Explains why two runs leave it open whether a case needs a setting such as `skipRestart`.
     ///
-    /// Call this only after `Exemption.need(in:asWritten:)` has returned nil for the same verdicts.
+    /// The caller has already found that the runs do not prove a need.
     ///
     /// - Parameters:
-    ///   - without: The verdict without the exemption.
-    ///   - asWritten: The verdict with the exemption.
-    /// - Returns: Nil if the runs did decide: the case does not need the exemption.
+    ///   - without: The verdict without the setting.
+    ///   - asWritten: The verdict with the setting.
+    /// - Returns: Nil if the runs show that the case does not need the setting.
     private static func whyUnproven(_ exemption: Exemption, without: Verdict, asWritten: Verdict) -> String? {
         if without.result == .passed { return nil }
+        // The case passes only with the setting, and yet no need was proved. So the other run was `unproven`.
         if asWritten.result == .passed { return without.reason }
-        // If a bad-night variant still fails with the `mayDiffer` entry in place, the entry does not help it.
+        // A `mayDiffer` entry is tried in every bad-night variant, even in one that fails with the entry in place. Such
+        // a variant is no reason to keep the entry, so report nothing.
         let isVariantThatFailsAnyway = asWritten.badNight != nil && asWritten.result == .failed
         if case .mayDiffer = exemption, isVariantThatFailsAnyway { return nil }
         return "it does not pass as written: \(asWritten.reason)"
     }
 
     /// Returns the verdict of the unchanged case, and runs the case only if that verdict is not known yet.
-    private func asWritten(_ one: DrillCase) async throws -> Verdict {
+    private func verdictOfUnchanged(_ one: DrillCase) async throws -> Verdict {
         if let cachedVerdict = unaltered.withLock({ $0[one] }) { return cachedVerdict }
         let verdict = try await verdict(of: Mutation.none, in: one)
         unaltered.withLock { $0[one] = verdict }

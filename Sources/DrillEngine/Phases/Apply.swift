@@ -12,8 +12,8 @@ struct Apply: Phase {
     let timings: Timings
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        // If the lab does not enforce memory limits, read the limits now, to find out later whether the change lowers
-        // one.
+        // Some labs do not enforce memory limits, so a limit that is too low causes no crash there. To notice a lowered
+        // limit anyway, read the services' limits now, and compare them after the change.
         let servicesBefore = try await servicesIfLimitsAreIgnored(in: lab)
         recordAllowedOutage(in: lab, &record)
         // Log the start of the change. It takes the place of a drill's fault.
@@ -40,8 +40,8 @@ struct Apply: Phase {
     /// not count as an outage.
     private func recordAllowedOutage(in lab: CaseLab, _ record: inout CaseRecord) {
         record.ledger.allowedOutage = change.allowedOutage.seconds
-        // Slow machines multiply a client's pause between writes. With a slowdown of 4, a pause of 1 s becomes 4 s, so
-        // 3/4 of the pause is extra time.
+        // In a slow lab, the clients pause `slowdown` times longer on purpose. For example, 1 s becomes 4 s. Record the
+        // extra 3 s, so that they can be subtracted from the measured outage.
         let extraShare = 1 - 1 / Double(lab.slowdown)
         for client in lab.system.stores.clients {
             let pauseSeconds = Double(client.interval) / 1000
@@ -110,21 +110,26 @@ struct Apply: Phase {
     }
 
     /// Returns a watcher that ends the wait for a healthy lab as soon as a service is certain to stay broken.
-    ///
-    /// The watcher counts crashes since the start of the change. It ignores services that were already in a crash loop
-    /// before the change.
     private func watchForBrokenServices(of system: any ProbedSystem, at now: Double, _ record: CaseRecord)
         -> HopeWatch
     {
+        let crashingBeforeChange = record.crashes.restless
+        // An app may crash only because its database is still starting. The allowed outage is used as the time that
+        // such a start may take.
+        let secondsToStart = record.allowedOutage
+        // A systemd unit that ran before the change must not stay down.
         let ranBeforeChange = record.survey?.before.items(.unit).filter { $0.states.contains(.runs) } ?? []
+        let unitsThatMustRun = Set(ranBeforeChange.map { "unit \($0.name) on \($0.place)" })
+        // Count all crashes since the start of the change.
         let secondsSinceChange = now - (record.injected ?? now)
         return HopeWatch(
-            of: system, ignoring: record.crashes.restless, calmSeconds: record.allowedOutage,
-            neededUnits: Set(ranBeforeChange.map { "unit \($0.name) on \($0.place)" }),
-            earlierSeconds: secondsSinceChange)
+            of: system, ignoring: crashingBeforeChange, calmSeconds: secondsToStart,
+            neededUnits: unitsThatMustRun, earlierSeconds: secondsSinceChange)
     }
 
-    /// Reads the lab's services if its machines do not enforce memory limits; returns nil if they do.
+    /// Reads the services with their memory limits, so that the limits before and after the change can be compared.
+    ///
+    /// - Returns: Nil if the lab enforces memory limits. There, a limit that is too low shows itself by a crash.
     private func servicesIfLimitsAreIgnored(in lab: CaseLab) async throws -> [Service]? {
         let sandbox = lab.system.sandbox
         guard !sandbox.provider.enforcesLimits(limitsContainers: sandbox.plan.limitsContainers) else {
@@ -177,8 +182,8 @@ extension CaseLab {
     fileprivate func apply(_ change: any AppliedChange, timings: Timings, _ record: CaseRecord) async throws
         -> [Verdict.ChangeReport.UnappliedFile]
     {
-        // Progress lines may quote data from a backup of production. In that case, they go to `backupOutput`, which
-        // keeps them out of the evidence.
+        // `drillctl apply --after` can restore production data into the lab, and progress lines may quote that data. If
+        // so, send the lines to the private log `backupOutput`, which is not saved with the evidence.
         let isWithheld = record.withholdsOutput
         if isWithheld { say("\(change.summary) …") }
         return try await change.apply(
@@ -214,10 +219,10 @@ extension CaseLab {
         }
     }
 
-    /// Records a failed check with its error.
-    ///
-    /// The lab's output is left out if it may contain data from production.
+    /// Records a failed check with its error, but keeps data from production out of the evidence.
     private func addFailedCheck(_ name: String, with error: any Error, to record: inout CaseRecord) {
+        // If the lab has restored a production backup, the user may ask for full errors in a private log. In all other
+        // runs, this call does nothing.
         backupOutput.show("\(name): \(error)")
         let errorWithoutOutput = (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords
         let safeDescription = errorWithoutOutput ?? CaseRecord.withheld

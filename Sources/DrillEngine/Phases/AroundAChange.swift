@@ -13,11 +13,13 @@ struct BeginChange: Phase {
     /// This is false when a change is applied for the second time, because repeating it must not lose more data.
     let keepsDeclarations: Bool
 
-    /// Records the rules, and what is known about the change in advance.
+    /// Records what the change is allowed to alter, and what is known about the change in advance.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.rules = change.rules
-        if !keepsDeclarations {
-            // Remove the `--may-differ` entries that allow data to change. Keep those that only allow an outage.
+        let isAppliedSecondTime = !keepsDeclarations
+        if isAppliedSecondTime {
+            // With `--may-differ`, the user can allow a change to alter some data. Repeating the change must alter
+            // nothing more, so remove those entries. Keep the entries that only allow an outage.
             record.rules?.mayDiffer.removeAll { entry in DeclaredOutage(entry) == nil }
         }
         record.change = change.newRecord
@@ -70,8 +72,8 @@ struct SurveyBase: Phase {
 
     /// Surveys the lab before the change, and meanwhile finds out which machines already refuse an SSH login.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        // This phase runs a second time if a drill restores a backup before the change. Keep the survey of the first
-        // time, to find out which data the restore has added.
+        // With `drillctl apply --after DRILL`, this phase runs twice: before and after DRILL restores a backup. Keep
+        // the survey from before the restore, to find out which data the restore has added.
         let beforeRestore = record.survey.take()?.before
         guard let system = lab.system as? any SurveyedSystem else { return }
         async let refusedLogins = change.refusedLogins(in: system.sandbox)
@@ -92,13 +94,17 @@ struct SurveyChange: Phase {
     let explainsFailure = true
     let change: any AppliedChange
 
+    /// Surveys the changed lab, and compares it with the survey from before the change.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let first = record.survey?.before else { return }
+        // `doubting` catches an error of this block, and records it as a reason for the verdict `unproven`.
         try await record.doubting(.survey, "the lab could not be surveyed after the change") { record in
+            // To tell settings from data, the comparison must know what created each file.
             let origins = try originsOfFiles(surveyedAs: first, in: lab, record)
             record.survey?.origins = origins
-            // After a failed change, the survey does not wait for services to start.
-            let settling = record.holds ? change.settling : .zero
+            // After a failed check, the survey does not wait for services to start.
+            let haveAllChecksPassed = record.holds
+            let settling = haveAllChecksPassed ? change.settling : .zero
             try await Survey(settling: settling).run(in: lab, &record)
         }
     }
@@ -160,7 +166,9 @@ struct RebootOrSurvey: Phase {
     let cause = Verdict.Cause.survey
     let change: any AppliedChange
 
+    /// Reboots the changed lab if that is required, and otherwise repeats the survey if it is out of date.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        // Both checks below build on the survey after the change. If that survey is missing, skip them.
         let wasSurveyedAfterChange = record.survey?.readings.isEmpty == false
         guard wasSurveyedAfterChange else { return }
         let hasAppliedNothing = record.change?.appliesNothing == true
@@ -173,6 +181,8 @@ struct RebootOrSurvey: Phase {
         // for crashes.
         let mayHaveChangedSinceSurvey = record.crashes.didWait || hasRunJobs
         if record.rebooted != nil {
+            // `Reboot` has already taken a new survey. But new SSH settings may take effect only at boot, so test the
+            // login again.
             try await LogIn(change: change).run(in: lab, &record)
         } else if mayHaveChangedSinceSurvey {
             try await Survey(settling: change.settling).run(in: lab, &record)

@@ -24,19 +24,24 @@ struct Ask: Phase {
 
     /// Sends client requests to the lab, and records the answers for a comparison with those of the unchanged lab.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        // A survey begins only when the lab is healthy, so the lab has been healthy since the last one began.
         guard let system = lab.system as? any QuestionedSystem,
-            let healthySince = record.survey?.lastReadingBegan, !mayDisturbLaterSurvey
+            let healthySince = record.survey?.lastReadingBegan
         else { return }
+        // A request may change data, such as a visit counter. A later survey would report that as damage.
+        if mayDisturbLaterSurvey { return }
         // The requests are sent at most once before a reboot, and once after it.
         let isAfterBoot = record.rebooted != nil
         let hasAlreadyAsked = record.answers?.rounds.last?.isAfterBoot == isAfterBoot
         guard !hasAlreadyAsked else { return }
+        // `doubting` catches an error of this block, and records it as a reason for the verdict `unproven`.
         try await record.doubting(cause, "it is not known whether the lab answers as before") { record in
             let base = try base.get()
             var answersRecord = record.answers ?? AnswersRecord(base: base.answers)
             let shouldWaitFor = ruleForWaiting(comparedWith: base, record)
             let began = lab.now
             if answersRecord.rounds.isEmpty { lab.say("asking what clients get after \(record.subject)") }
+            // If an answer differs from that of the unchanged lab, `shouldWaitFor` decides whether to retry.
             let answers = try await system.answers(
                 untilLike: base, healthyFor: began - healthySince, isAwaited: shouldWaitFor)
             answersRecord.rounds.append(
@@ -91,15 +96,16 @@ struct AskAfterRecovery: Phase {
         let base = try await Result.ofBase { try await quietRuns.specification(in: .beside, say: lab.say) }
         let earlierDoubts = record.doubts
         try await Ask(base: base).run(in: lab, &record)
-        // If the manifest's `schema` is below 4, a problem with these requests must not change the verdict. It only
-        // becomes a note.
-        let mayAffectResult = rules.accountsForDamage
-        if !mayAffectResult { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
+        // If `Ask` could not get the lab's answers, it has added a reason for the verdict `unproven` (a doubt).
+        // Manifests with a `schema` below 4 have milder rules, under which that is only a note.
+        let hasSchema4OrHigher = rules.accountsForDamage
+        if !hasSchema4OrHigher { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
     }
 
-    /// Turns new reasons for the verdict `unproven` into notes, which do not affect the verdict.
+    /// Turns each doubt that was added after `earlierDoubts` into a note.
     ///
-    /// `earlierDoubts` has the reasons that `record.doubts` held before the requests were sent. They stay.
+    /// A doubt makes the case unproven, but a note does not. This is for manifests with a `schema` below 4, whose
+    /// verdict must not depend on whether the lab's answers to clients could be read.
     private func turnNewDoubtsIntoNotes(keeping earlierDoubts: [Objection], in record: inout CaseRecord) {
         for doubt in record.doubts.dropFirst(earlierDoubts.count) {
             record.note(quoting: "Also, \(doubt.reason).")

@@ -8,11 +8,11 @@ struct BackUpAgain: Phase {
 
     /// Takes the case's backup again after the recovery, and fails the case if that does not work.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        // The backup is tested if the manifest has `schema: 3` or higher. It is also taken between the two faults of
-        // the variant "struck twice", because the second recovery needs it.
-        let rulesRequireBackup = record.rules?.areEnforced == true
+        // If the manifest has `schema: 3` or higher, the backup must still work after a recovery.
+        let hasSchema3OrHigher = record.rules?.areEnforced == true
+        // In the variant "struck twice", the second recovery needs a new backup, whatever the schema is.
         let isBeforeSecondFault = lab.round == .first
-        guard let backup, rulesRequireBackup || isBeforeSecondFault else { return }
+        guard let backup, hasSchema3OrHigher || isBeforeSecondFault else { return }
         lab.say("taking the backup again")
         let began = lab.now
         let name = "backup after the recovery"

@@ -19,26 +19,33 @@ struct Inject: Phase {
     /// fault, so the recovery time still counts from the first one.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if isRelapse {
-            try await inject(from: "the middle of the recovery", in: lab, &record)
-            record.draft.ledger.concededSeconds.merge(fault.allowedLoss) { _, new in new }
+            try await inject(loggingLabStateAs: "the middle of the recovery", in: lab, &record)
+            // The first fault has already recorded the losses that the backup and the case allow. Add only the loss
+            // that the second fault allows.
+            recordAllowedLoss(fault.allowedLoss, in: &record)
             return
         }
         record.draft.fault = .init(kind: fault.kind, target: fault.target)
-        let moment = try await inject(from: "steady state", in: lab, &record)
+        let moment = try await inject(loggingLabStateAs: "steady state", in: lab, &record)
         let lossByStore = allowedLoss(at: moment, record)
-        record.draft.ledger.concededSeconds.merge(lossByStore) { _, new in new }
+        recordAllowedLoss(lossByStore, in: &record)
         record.injected = moment
         record.injectedAt = Date(timeIntervalSinceNow: moment - lab.now)
         record.confirmed = nil
         lab.probing.start(in: lab)
     }
 
+    /// Records how many seconds of writes each of these stores may lose, and replaces any earlier value for that store.
+    private func recordAllowedLoss(_ secondsByStore: [String: Double], in record: inout CaseRecord) {
+        record.draft.ledger.concededSeconds.merge(secondsByStore) { _, new in new }
+    }
+
     /// Prepares and injects the fault, and returns the moment when the injection began.
     ///
     /// - Parameter state: What the lab was doing before the fault, such as "steady state". It is only used in the log.
     @discardableResult
-    private func inject(from state: String, in lab: CaseLab, _ record: inout CaseRecord) async throws
-        -> Double
+    private func inject(loggingLabStateAs state: String, in lab: CaseLab, _ record: inout CaseRecord)
+        async throws -> Double
     {
         let name = "\(fault.kind) on \(fault.target)"
         try await provingNothing(cause, "\(name) could not be prepared") { try await fault.prepare() }
@@ -56,8 +63,8 @@ struct Inject: Phase {
     /// - Parameter moment: The time of the fault, in seconds since the start of the case.
     private func allowedLoss(at moment: Double, _ record: CaseRecord) -> [String: Double] {
         var seconds = fault.allowedLoss
-        // A store listed under `discards` may lose the writes made after the fault. That does not cover earlier writes,
-        // so its allowed loss is 0 s unless the fault allows more.
+        // Each entry is a time before the fault. `discards` lists stores that may lose writes from after the fault, so
+        // they get 0 s. They still need an entry, because it marks them as stores that the section will restore.
         for store in record.rules?.discards ?? [] where seconds[store] == nil { seconds[store] = 0 }
         // A store that fails over to a delayed replica may lose any write from before the fault. So its allowed loss is
         // the time from the start of the case to the fault.

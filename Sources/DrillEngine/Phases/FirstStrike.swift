@@ -3,9 +3,10 @@ import Judges
 
 /// Runs the first fault and recovery of a case whose fault strikes twice.
 ///
-/// The first recovery only has to make the lab healthy, because the ordinary case already checks it in full. The survey
-/// after the second recovery is compared with the survey from before the first fault. That is because the second
-/// recovery may replace files that the first one has left behind.
+/// The first recovery only has to make the lab healthy, because the ordinary case already checks it in full.
+///
+/// The lab is not surveyed between the two faults. Such a survey would include files that the first recovery has left
+/// behind. If the second recovery replaced those files, they would look like lost data.
 struct FirstStrike: Phase {
     let cause = Verdict.Cause.fault
     let scenario: Scenario

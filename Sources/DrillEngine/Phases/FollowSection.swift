@@ -70,13 +70,17 @@ struct FollowSection: Phase {
         try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
     }
 
-    /// Whether an error message may claim that writes are lost, when the section has not printed its required text.
+    /// Whether this case is known to lose writes, so that an error message may say "writes are lost".
+    ///
+    /// Call this only for a case that requires its section to print a message (`Scenario.lossNotice`).
     private func isLossCertain(in lab: CaseLab, _ record: CaseRecord) -> Bool {
-        // A lab that is defined in Swift requires that text only in cases that lose writes. A manifest can require any
-        // text with `mustReport`, so there a loss is only assumed if the case has taken a backup.
+        // In a lab that is defined in Swift, a case requires a message from the runbook only if it loses writes.
         let isFromManifest = lab.system is any ProbedSystem
+        if !isFromManifest { return true }
+        // In a manifest, `mustReport` can require a message about anything. But a case that takes a backup is expected
+        // to restore it, and so to lose the later writes.
         let hasTakenBackup = record.backedUp != nil
-        return !isFromManifest || hasTakenBackup
+        return hasTakenBackup
     }
 
     /// Checks that the section has printed the required message about lost writes.
@@ -125,6 +129,8 @@ extension CaseRecord {
     /// If a person repairs the lab by hand instead, the end time is not known yet. The phase `Settle` records it later,
     /// when the probes succeed.
     mutating func endSection(of scenario: Scenario, at moment: Double) {
+        // Some cases lose more writes than the map allows on purpose, to test that the section reports the loss. Record
+        // that too, so that the check of the writes accepts it.
         ledger.mayExceedBudget = scenario.lossNotice?.mayExceedBudget == true
         section.isFollowed = true
         if !section.isByHand { followed = moment }
@@ -164,12 +170,12 @@ extension SectionPlayer {
     ///
     /// - Returns: Nil if the failure counts against the runbook.
     private func lackOfSandbox(shownBy outcome: SectionOutcome, _ record: CaseRecord) async -> Explanation? {
-        // A failed step is blamed on the sandbox only if the manifest has `schema: 4` or higher.
-        let mayBlameSandbox = record.rules?.accountsForDamage == true
+        // Manifests with a `schema` below 4 keep their older rule: a failed step is always blamed on the runbook.
+        let hasSchema4OrHigher = record.rules?.accountsForDamage == true
         // Never blame the sandbox in a mutation test, which removes steps on purpose. A removed step may be the one
         // that installs the missing tool.
         let isSectionAltered = record.draft.mutation != nil
-        guard mayBlameSandbox, !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
+        guard hasSchema4OrHigher, !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
         return await (system as? any ProbedSystem)?.lack(shownBy: lastStep)
     }
 }

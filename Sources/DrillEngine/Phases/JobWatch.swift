@@ -16,17 +16,17 @@ private actor JobWatch {
 
     /// Surveys the lab after a job, and records any new damage; returns false if the survey was skipped.
     func check(after job: EndedJob) async -> Bool {
-        let isUnchanged = existsInBase(job.id) && !job.readsChangedFile
-        // A survey takes seconds, so skip it between two jobs that existed before the change, unless this job reads a
-        // changed file. A later survey then covers this job too.
-        if isUnchanged, let next = job.next, existsInBase(next) {
+        let isJobNewOrAffected = !existsInBase(job.id) || job.readsChangedFile
+        // A survey after every job would be slow. So skip it if the change has not affected the job that just ended,
+        // and has not added the next job. A later survey will still find any damage.
+        if !isJobNewOrAffected, let next = job.next, existsInBase(next) {
             unsurveyed.append(job.id)
             return false
         }
         let differences = await newDifferences()
-        // If the change has added or affected this job, blame only this job for the damage. Otherwise, also suspect the
-        // jobs that have run since the last survey.
-        let otherSuspects = isUnchanged ? unsurveyed : []
+        // Several jobs may have run since the last survey, and any of them may have done the damage. But a job that the
+        // change has added or affected is the most likely cause, so it is blamed alone.
+        let otherSuspects = isJobNewOrAffected ? [] : unsurveyed
         damage += differences.map { JobDamage($0, by: job.id, or: otherSuspects) }
         unsurveyed = []
         return true

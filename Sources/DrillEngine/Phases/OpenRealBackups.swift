@@ -9,7 +9,7 @@ package struct RealBackups: Sendable {
     package static let outputSetting = CaseRecord.outputSetting
 
     let files: [Verdict.Backup]
-    /// Whether the operator wants to see what commands print, and the machines' logs.
+    /// Whether the user has asked to see the lab's output and logs, although they may contain data from production.
     let keepsOutput: Bool
 
     /// Creates the list of backups.

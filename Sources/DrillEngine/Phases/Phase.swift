@@ -20,15 +20,15 @@ extension Phase {
 }
 
 extension CaseLab {
-    /// Runs phases in their order, until one of them throws or the case is certain not to pass.
-    ///
-    /// Once an applied change has failed a check, only the phases that may explain the failure still run.
+    /// Runs phases in their order, and throws as soon as a phase throws or a drill is certain not to pass.
     func run(_ phases: [any Phase], filling record: inout CaseRecord) async throws {
+        // Only in `drillctl apply`: after the change has failed a check, run just the phases that may explain why.
         for phase in phases where phase.explainsFailure || !Ruling.hasFailedEarly(record) {
             do { try await phase.run(in: self, &record) } catch {
                 record.ending = Objection(error, cause: phase.cause)
                 throw error
             }
+            // Only in a drill: stop at a problem that no later phase can excuse, such as lost writes.
             if let objection = Ruling.finalObjection(to: record) { throw objection }
         }
     }

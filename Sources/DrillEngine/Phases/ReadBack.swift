@@ -8,13 +8,16 @@ struct ReadBack: Phase {
     let cause = Verdict.Cause.ledger
     var occasion = LedgerRecord.Occasion.recovered
 
+    /// Stops the clients, reads their writes back, and records which writes were found.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if occasion == .recovered { lab.say("reading every write back") }
         try await lab.clients.end()
         do { try await lab.clients.readBack() } catch {
-            // Reading back has failed partway. After a reboot, record what was read, so that the verdict's counts match
-            // the file of writes. Before a reboot, the last phase (`WindUp`) tries the reading again.
-            if occasion == .booted { try? Self.recordReading(.broken, in: lab, &record) }
+            // The last phase (`WindUp`) retries a failed reading, but only if it was the case's first. The reading
+            // after a reboot gets no retry. So record its partial result now (as `.broken`), or the verdict would omit
+            // it.
+            let isReadingAfterReboot = occasion == .booted
+            if isReadingAfterReboot { try? Self.recordReading(.broken, in: lab, &record) }
             throw error
         }
         try Self.recordReading(occasion, in: lab, &record)

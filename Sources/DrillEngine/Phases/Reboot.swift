@@ -42,34 +42,38 @@ struct Reboot: Phase {
     private func restartAndCheck(_ system: any SurveyedSystem, in lab: CaseLab, _ record: inout CaseRecord)
         async throws
     {
-        try await requireSuccess(in: lab, record) {
+        let checksOfRecovery = settling
+        try await failCaseOnError(in: lab, record) {
+            // `restart` also waits until the lab is healthy, and throws `FailedBoot` if it stays unhealthy.
             do { record.rebooted = try await system.restart() } catch let error as FailedBoot {
                 record.change?.failedAtBoot = error.names
                 throw error
             }
             // Repeat the case's own `expect` check, if it has one.
-            _ = try await settling?.expectation?()
+            _ = try await checksOfRecovery?.expectation?()
         }
-        try await settling?.awaitEndOfFault(in: lab, &record)
+        try await checksOfRecovery?.awaitEndOfFault(in: lab, &record)
         try await lab.run([ReadBack(occasion: .booted)], filling: &record)
         // Each store must also accept a new write.
-        try await requireSuccess(in: lab, record) { try await LedgerClients.write(to: system) }
+        try await failCaseOnError(in: lab, record) { try await LedgerClients.write(to: system) }
         try await Survey(settling: timeout).run(in: lab, &record)
     }
 
-    /// Runs work that must succeed after the boot; an error in it fails the case, instead of making it unproven.
-    private func requireSuccess(in lab: CaseLab, _ record: CaseRecord, _ body: () async throws -> Void)
+    /// Runs a check after the reboot, and fails the case if the check throws an error for which the reboot is to blame.
+    ///
+    /// Other errors, such as an interruption, are thrown unchanged.
+    private func failCaseOnError(in lab: CaseLab, _ record: CaseRecord, _ body: () async throws -> Void)
         async throws
     {
         let began = lab.now
         do { try await body() } catch let error where isBlamedOnBoot(error) {
-            // In `drillctl apply`, look up which services are broken, and add them to the reason. That is not needed if
-            // a systemd unit has failed at boot, because `error` then already describes that unit.
+            // A `FailedBoot` is either a timeout, or names the systemd units that have failed.
+            let namesFailedUnits = (error as? FailedBoot)?.isTimeout == false
             let isAppliedChange = record.change != nil
-            let hasUnitFailed = (error as? FailedBoot)?.isTimeout == false
-            if isAppliedChange, !hasUnitFailed {
-                let failure = await lab.failure(error, isOfAStep: false, since: began, in: record)
-                throw Objection.failed(.health, Explanation(failure.facts), after: failure.wait)
+            if isAppliedChange, !namesFailedUnits {
+                // The error may not say which services the change has broken, so look them up for the reason.
+                let diagnosis = await lab.failure(error, isOfAStep: false, since: began, in: record)
+                throw Objection.failed(.health, Explanation(diagnosis.facts), after: diagnosis.wait)
             }
             let expiredWait = error.isExpiredWait ? lab.wait(since: began) : nil
             throw Objection.failed(.health, "\(error)", after: expiredWait)
