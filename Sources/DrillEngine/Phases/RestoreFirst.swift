@@ -9,13 +9,16 @@ struct RestoreFirst: Phase {
     let one: DrillCase
     let plan: DrillPlan
 
-    /// Runs a drill that restores the lab's data, before `drillctl apply` applies a change to that data.
+    /// Runs a drill that restores a backup, so that `drillctl apply` can try a change on the restored data.
     ///
-    /// If the drill ends early, the change is not applied, and its verdict is `unproven`.
+    /// For example, a migration can then be tried on a backup of production. If the drill ends early, the change is not
+    /// applied, and its verdict is `unproven`.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        // The drill only prepares the lab. It gets its own clients and record, so that the change is judged separately.
         let lab = try lab.forFirstRound()
         let scenario = try lab.system.scenario(of: one)
-        var drillRecord = plan.completing(lab.newRecord)
+        let blankRecord = lab.newRecord
+        var drillRecord = plan.completing(blankRecord)
         drillRecord.draft = record.draft
         drillRecord.rules = scenario.rules
         try await scenario.arrange?()

@@ -105,28 +105,35 @@ struct Settle: Phase {
         "not healthy after \(plan.isByHand ? "the recovery by hand" : "the section was followed")"
     }
 
-    /// Waits until the lab is healthy, and records the recovery time; returns the moment when the probes succeeded.
+    /// Waits until the lab is healthy, and records the recovery time.
+    ///
+    /// - Returns: The moment when the probes succeeded. The recovery time ends later, when all other checks have
+    ///   succeeded too.
     private func awaitRecovery(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
         let began = lab.now
         var health = try await awaitHealth(of: lab)
-        // The baseline is the state that a recovery must not change, such as the settings of a database. The lab may
-        // break again during the wait for that state, so check its health after each wait.
+        // Some things, such as a database's settings, must return to their state before the fault (the baseline).
+        // That can take time, in which the lab may break again. So check its health after each wait.
         while try await hadToWaitForBaseline(lab) { health = try await awaitHealth(of: lab) }
-        // The case fails if the section had to warn about lost writes and did not. An unhealthy lab is the more
-        // important failure, so the health is checked first.
-        if let missingLossNotice = record.section.silence {
-            throw Objection.failed(
-                .section, Explanation([missingLossNotice]), withoutOutput: Explanation([missingLossNotice]))
-        }
+        // A missing warning matters less than an unhealthy lab, so it is checked after the health.
+        try requireWarningOfLostWrites(in: record)
         let seen = health.seen.mapValues(record.shown)
-        // Write to the journal that the lab is healthy again.
-        let healthyAt = try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
+        let healthyAgain = JournalEntry.whole(.init(seen: seen, seconds: lab.now - began))
+        let allChecksSucceededAt = try lab.mark(healthyAgain)
         lab.say(
             "healthy again" + (fault is any RecheckedFault ? "; checking that the fault is gone" : ""),
             seen: seen.inOneLine)
-        recordRecoveryTime(healthyAt: healthyAt, in: &record)
+        recordRecoveryTime(healthyAt: allChecksSucceededAt, in: &record)
         await lab.probing.stop(in: lab, &record)
         return health.at
+    }
+
+    /// Fails the case if the section had to warn the operator about lost writes, and did not.
+    private func requireWarningOfLostWrites(in record: CaseRecord) throws {
+        guard let missingWarning = record.section.silence else { return }
+        let reason = Explanation([missingWarning])
+        // The reason quotes no output of the lab, so it also serves where that output must be hidden.
+        throw Objection.failed(.section, reason, withoutOutput: reason)
     }
 
     /// Records the recovery time: how long it took from the fault to a healthy lab.
@@ -160,18 +167,19 @@ struct Settle: Phase {
     }
 
     /// Returns the failure of a case whose lab has not become healthy.
-    private func objection(toUnhealthyLab error: any Error, checkedSince began: Double, in lab: CaseLab)
-        -> Objection
-    {
-        // The lab's output may contain data from a production backup. The verdict then gets this reason, which has only
-        // the names of the failed checks.
+    private func objection(
+        toUnhealthyLab error: any Error, checkedSince firstCheckBegan: Double, in lab: CaseLab
+    ) -> Objection {
+        // If the lab has data from a production backup, the verdict must not quote the lab's output. So prepare a
+        // second reason, with only the names of the failed checks.
         let namesOnly: Explanation? = (error as? Unhealthy).map { unhealthy in
             "\(complaint): \(unhealthy.names.joined(separator: ", "))"
         }
-        // If one check has timed out, the verdict reports only the wait for that check, and not the time since `began`.
-        let waitBegan = (error as? WaitError).map { lab.now - $0.waited.seconds } ?? began
-        return .failed(
-            cause, "\(complaint): \(error)", withoutOutput: namesOnly, after: lab.wait(since: waitBegan))
+        // The failure records how long the drill has waited in vain. If one check has timed out, that is the duration
+        // of this check alone.
+        let timedOutCheckBegan = (error as? WaitError).map { timeout in lab.now - timeout.waited.seconds }
+        let failedWait = lab.wait(since: timedOutCheckBegan ?? firstCheckBegan)
+        return .failed(cause, "\(complaint): \(error)", withoutOutput: namesOnly, after: failedWait)
     }
 
     /// Waits until every store acknowledges a write that was sent after `moment`.

@@ -14,36 +14,37 @@ struct WatchCrashes: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let system = lab.system as? any ProbedSystem, let injected = record.injected else { return }
         let outcome = try await makeWatch(of: system, since: injected, in: lab, record).run()
-        let loopingBefore = record.crashes.restless
-        let newLoops = outcome.dying.filter { !loopingBefore.contains($0.name) }
-        let oldLoops = outcome.dying.filter { loopingBefore.contains($0.name) }
-        record.crashes.dying = newLoops.map(\.withLastDeath)
-        record.crashes.stillDying = oldLoops.map(\.withLastDeath)
+        let namesCrashingBefore = record.crashes.restless
+        let newlyCrashing = outcome.dying.filter { service in !namesCrashingBefore.contains(service.name) }
+        let stillCrashing = outcome.dying.filter { service in namesCrashingBefore.contains(service.name) }
+        // The record keeps one text for each service: its name, and a description of its last crash.
+        record.crashes.dying = newlyCrashing.map(\.withLastDeath)
+        record.crashes.stillDying = stillCrashing.map(\.withLastDeath)
         record.crashes.down = outcome.down.map(\.withLastDeath)
         record.crashes.didWait = outcome.didWait
+        // This setting decides whether crashes from before the fault make the case unproven.
         record.crashes.mustBeginCalm = system.mustBeginCalm
     }
 
-    /// Creates the `CrashWatch` that observes the services which have crashed since the fault or the change.
-    ///
-    /// In `drillctl apply`, it also observes newly started services. There it ignores services that kept crashing
-    /// before the change.
-    ///
-    /// `injected` is the time of the fault or the change.
+    /// Creates a watch for the services that have crashed since `injected`, the time of the fault or the change.
     private func makeWatch(
         of system: any ProbedSystem, since injected: Double, in lab: CaseLab, _ record: CaseRecord
     ) -> CrashWatch {
         let mustHideLabOutput = record.withholdsOutput
-        let loopingBefore = record.crashes.restless
-        let ignored = watchesNew ? loopingBefore : []
+        let isAfterChange = watchesNew
+        // A change is not to blame for a service that was already crashing before it.
+        let namesCrashingBefore = record.crashes.restless
+        let ignoredNames = isAfterChange ? namesCrashingBefore : []
+        // A change may start new services. Those are watched too, even if they have not crashed yet.
+        let listsOnlyCrashed = !isAfterChange
         return CrashWatch(
             services: {
                 let services = try await system.services(
-                    since: injected, in: lab.evidence.journal, onlyDeaths: !watchesNew)
-                return services.filter { service in !ignored.contains(service.name) }
+                    since: injected, in: lab.evidence.journal, onlyDeaths: listsOnlyCrashed)
+                return services.filter { service in !ignoredNames.contains(service.name) }
             },
             isNew: { service in
-                guard watchesNew, let uptime = service.uptime else { return false }
+                guard isAfterChange, let uptime = service.uptime else { return false }
                 return uptime < lab.now - injected
             },
             say: { line in lab.say(mustHideLabOutput ? "watching what was restarted" : line) })

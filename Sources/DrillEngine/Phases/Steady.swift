@@ -5,7 +5,7 @@ import Runbooks
 import Surveys
 
 /// The verdict's reason for an error before the fault.
-private let unhealthy = "the lab was not healthy at the start"
+private let notHealthyAtStart = "the lab was not healthy at the start"
 
 /// Takes the first survey; the recovered lab is later compared with it.
 ///
@@ -15,16 +15,18 @@ struct FirstSurvey: Phase {
     let scenario: Scenario
     let plan: DrillPlan
 
-    /// Prepares the lab for the case, and records the first survey.
+    /// Prepares the lab for the case, and records the first survey and the quiet runs that all cases share.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.rules = scenario.rules
-        try await provingNothing(cause, unhealthy) { try await scenario.arrange?() }
+        // An error in the preparation makes the case unproven.
+        try await provingNothing(cause, notHealthyAtStart) { try await scenario.arrange?() }
         guard let rules = scenario.rules, let system = lab.system as? any SurveyedSystem else { return }
-        let plainRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
+        // If the shared quiet runs do not exist yet, they are made now, in a second sandbox beside the case's own.
+        let sharedQuietRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
         let began = lab.now
         do {
             let before = try await firstSurvey(of: system, in: lab, withData: record.surveysData)
-            var survey = SurveyRecord(before: before, plainRuns: plainRuns)
+            var survey = SurveyRecord(before: before, plainRuns: sharedQuietRuns)
             survey.seconds = lab.now - began
             addPathsAndRequestsOfSection(to: &survey)
             record.survey = survey
@@ -41,7 +43,7 @@ struct FirstSurvey: Phase {
         // `scenario.arrange` has changed the lab since.
         let hasAlteredLab = scenario.arrange != nil
         if let early = lab.draft.earlyReading, withData, !hasAlteredLab { return early.survey }
-        return try await provingNothing(cause, unhealthy) {
+        return try await provingNothing(cause, notHealthyAtStart) {
             try await system.settledSurvey(withData: withData)
         }
     }
@@ -70,13 +72,20 @@ struct StartClients: Phase {
 
     /// Starts the clients, and meanwhile finds the services that are already in a crash loop.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        let secondsToLookBack = [Service].memory
-        async let crashedServices = try? (lab.system as? any ProbedSystem)?.services(
-            since: secondsToLookBack, onlyDeaths: true)
-        let complaint = record.isDrill ? unhealthy : "the base's lab was not healthy at the start"
+        async let namesInCrashLoop = Self.servicesInCrashLoop(of: lab)
+        let complaint = record.isDrill ? notHealthyAtStart : "the base's lab was not healthy at the start"
+        // If the clients cannot start, the case is unproven.
         try await provingNothing(cause, complaint) { try await lab.clients.begin() }
-        let namesInCrashLoop = await crashedServices?.restless
-        record.crashes.restless = namesInCrashLoop ?? []
+        record.crashes.restless = await namesInCrashLoop
+    }
+
+    /// Returns the names of the services that keep crashing; empty if the lab cannot list its services.
+    private static func servicesInCrashLoop(of lab: CaseLab) async -> Set<String> {
+        guard let system = lab.system as? any ProbedSystem else { return [] }
+        let secondsToLookBack = [Service].memory
+        let recentlyCrashed = try? await system.services(since: secondsToLookBack, onlyDeaths: true)
+        // `restless` leaves out services that have crashed only once, or that have been stable since.
+        return recentlyCrashed?.restless ?? []
     }
 }
 
@@ -87,28 +96,33 @@ struct Steady: Phase {
 
     /// Starts the clients, checks that the lab is healthy, and takes the case's backup.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        async let earlyProbes = mayProbeWhileClientsStart ? scenario.steady() : nil
+        // To save time, the probes run while the clients start, unless they may need the clients' writes.
+        let runProbes = scenario.steady
+        async let earlyProbes = mayProbeWhileClientsStart ? runProbes() : nil
         try await StartClients().run(in: lab, &record)
         let began = lab.now
         // An error of the probes must make the case unproven. So it is stored here, and thrown below inside
         // `provingNothing`, which turns any error into that verdict.
         let earlyResult: Result<[String: String]?, any Error>
         do { earlyResult = .success(try await earlyProbes) } catch { earlyResult = .failure(error) }
-        try await provingNothing(cause, unhealthy) {
+        try await provingNothing(cause, notHealthyAtStart) {
             try await letClientsWrite(since: began, in: lab)
-            let seenEarly = try earlyResult.get()
-            let seen = if let seenEarly { seenEarly } else { try await scenario.steady() }
+            let earlyOutput = try earlyResult.get()
+            // If the probes have not run early, they run now.
+            let probeOutput = if let earlyOutput { earlyOutput } else { try await runProbes() }
             if let backup = scenario.backup { try await take(backup, in: lab, &record) }
-            try lab.mark(.steady(.init(seen: seen, seconds: lab.now)))
+            try lab.mark(.steady(.init(seen: probeOutput, seconds: lab.now)))
         }
     }
 
     /// Whether the probes may run while the clients start, which saves time.
     private var mayProbeWhileClientsStart: Bool {
-        // The probes in `profile.yml` can succeed before any client has written. Only such a profile has `rules`.
-        let isFromManifest = scenario.rules != nil
-        let mustClientsWriteFirst = scenario.history != .zero
-        return isFromManifest && !mustClientsWriteFirst
+        // Probes that are written in Swift may need the clients' writes. Probes from `profile.yml` do not.
+        // Only a scenario from `profile.yml` has `rules`.
+        let areProbesFromManifest = scenario.rules != nil
+        // A case can ask that the clients write for some time before anything else happens.
+        let timeForClientsToWrite = scenario.history
+        return areProbesFromManifest && timeForClientsToWrite == .zero
     }
 
     /// Lets the clients write before the fault, for as long as the case asks in `scenario.history`.

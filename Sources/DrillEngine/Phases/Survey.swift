@@ -17,7 +17,7 @@ struct Survey: Phase {
         /// The comparison with only those differences that count for the verdict.
         ///
         /// With `schema: 4` or higher in `profile.yml`, more kinds of difference count than with a lower number.
-        let counted: SurveyComparison
+        let forVerdict: SurveyComparison
     }
 
     /// Surveys the lab again, and records how it differs from the first survey.
@@ -27,52 +27,59 @@ struct Survey: Phase {
         else { return }
         lab.say("comparing the lab with its state before \(record.event)")
         let began = lab.now
-        let ageBeforeSurvey = lab.draft.age
+        let labAgeBeforeSurvey = lab.draft.age
+        let canFailCase = rules.areEnforced
         let compared: Compared
         do {
             compared = try await compare(
                 system, with: survey, by: rules, withData: record.surveysData, in: lab)
-        } catch  where !rules.areEnforced && !Task.isCancelled {
+        } catch  where !canFailCase && !Task.isCancelled {
             return record.note(quoting: "The lab could not be surveyed: \(error).")
         }
-        // The verdict reports how long the surveys took. Later surveys, such as the one after a reboot, do not count.
-        if survey.readings.isEmpty { survey.seconds += lab.now - began }
-        if record.surveysData { survey.reasonToRestart = compared.counted.reasonToRestart }
-        survey.readings.append(reading(of: compared, since: began, ageBeforeSurvey: ageBeforeSurvey, in: lab))
+        // The verdict reports how long the surveys took, up to and including the first comparison.
+        let isFirstComparison = survey.readings.isEmpty
+        if isFirstComparison { survey.seconds += lab.now - began }
+        if record.surveysData { survey.reasonToRestart = compared.forVerdict.reasonToRestart }
+        let entry = reading(of: compared, since: began, labAgeBeforeSurvey: labAgeBeforeSurvey, in: lab)
+        survey.readings.append(entry)
         record.survey = survey
-        if !compared.counted.differences.isEmpty { try await judgeEarlyIfLabIsKept(lab, &record) }
+        let hasDifferences = !compared.forVerdict.differences.isEmpty
+        if hasDifferences { try await judgeNowIfUserKeepsSandbox(lab, &record) }
     }
 
-    /// Repeats the survey until it matches the first one or the time is over, and returns the last comparison.
+    /// Repeats the survey until it matches the first one or the time is over, and returns the last result.
     private func compare(
         _ system: any SurveyedSystem, with survey: SurveyRecord, by rules: RecoveryRules, withData: Bool,
         in lab: CaseLab
     ) async throws -> Compared {
-        // Services get 120 s to start. They get only 5 s if differences cannot fail the case. The wait is never longer
-        // than `settling`, the time that the lab has to become healthy.
-        let timeout = min(settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
+        // Services may still be starting. If `profile.yml` has a `schema` below 3, a difference is only a warning, and
+        // is not worth a long wait.
+        let timeToStart: Duration = .seconds(rules.areEnforced ? 120 : 5)
+        let timeout = min(settling, timeToStart * lab.slowdown)
         var full: SurveyComparison?
-        let (after, counted) = try await system.survey(
+        let (after, forVerdict) = try await system.survey(
             untilLike: survey.before, withData: withData, within: timeout
         ) { current in
             let comparison = survey.compare(current, by: rules)
             full = comparison
+            // The rules may ignore some kinds of difference. Wait only for those that affect the verdict.
             return rules.counted(of: comparison)
         }
-        return Compared(after: after, full: full, counted: counted)
+        return Compared(after: after, full: full, forVerdict: forVerdict)
     }
 
     /// Returns the entry that the case's record keeps for a survey.
-    ///
-    /// The entry's `length` says how long the sandbox has run. A quiet run must run equally long, because more data
-    /// changes by itself in a longer time.
-    private func reading(of compared: Compared, since began: Double, ageBeforeSurvey: Double, in lab: CaseLab)
-        -> SurveyRecord.Reading
-    {
-        // If the survey has waited for a service that did not start, that waiting time is not added to `length`.
-        let gaveUpWaiting = compared.counted.mayPass
-        let length = gaveUpWaiting ? ageBeforeSurvey : lab.draft.age
-        var reading = SurveyRecord.Reading(compared.after, length: length, wait: lab.wait(since: began))
+    private func reading(
+        of compared: Compared, since began: Double, labAgeBeforeSurvey: Double, in lab: CaseLab
+    ) -> SurveyRecord.Reading {
+        // The survey waits for temporary problems to end, such as a service that is still starting. If such a problem
+        // is left, that wait has timed out.
+        let hasTemporaryProblem = compared.forVerdict.mayPass
+        // A quiet run must last as long as the lab has run, because more data changes by itself in a longer time.
+        // A wait that timed out is left out, so that it does not make the quiet run minutes longer.
+        let secondsForQuietRun = hasTemporaryProblem ? labAgeBeforeSurvey : lab.draft.age
+        var reading = SurveyRecord.Reading(
+            compared.after, length: secondsForQuietRun, wait: lab.wait(since: began))
         reading.comparison = compared.full
         return reading
     }
@@ -80,7 +87,7 @@ struct Survey: Phase {
     /// Judges the survey at once if the sandbox is kept for inspection.
     ///
     /// A failed case then stops before the reboot, which would alter the sandbox.
-    private func judgeEarlyIfLabIsKept(_ lab: CaseLab, _ record: inout CaseRecord) async throws {
+    private func judgeNowIfUserKeepsSandbox(_ lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard lab.draft.keepsLab, record.isDrill else { return }
         try await AskQuietRuns().run(in: lab, &record)
         if let failure = Ruling.failedSurvey(in: record) { throw failure }
@@ -104,12 +111,15 @@ struct AskQuietRuns: Phase {
 struct TryRemakingFiles: Phase {
     let cause = Verdict.Cause.survey
 
-    /// Records which overwritten files a service creates again when it restarts.
+    /// Finds out which of the files that a change has overwritten are generated by a service.
+    ///
+    /// Such a file is not lost data, because its service creates it again at a restart.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, !Ruling.hasFailedEarly(record),
-            let base = lab.quietRuns?.lab as? RestoredQuietLab,
-            let trials = record.survey?.remakeTrials(by: rules), !trials.isEmpty
-        else { return }
+        guard let rules = record.rules, !Ruling.hasFailedEarly(record) else { return }
+        // The test needs the lab without the change. The quiet runs use that lab too.
+        guard let base = lab.quietRuns?.lab as? RestoredQuietLab else { return }
+        // Each trial deletes some of the files, and restarts their service.
+        guard let trials = record.survey?.remakeTrials(by: rules), !trials.isEmpty else { return }
         lab.say("trying whether a restart makes the changed files again")
         do {
             let remade = try await remadeFiles(in: trials, of: base, at: lab.placeOfNextSandbox)
@@ -146,7 +156,7 @@ extension CaseLab {
     ///
     /// The verdict compares these surveys, for example to see which files the fault has touched.
     func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {
-        // In a second round, the fault strikes again, or a change is applied to restored data.
+        // If the fault strikes twice, the verdict uses the surveys around the first fault. Do not overwrite them.
         guard round != .second else { return }
         let verdictJudgesData = record.rules?.areEnforced == true && record.surveysData
         guard verdictJudgesData, var survey = record.survey, let system = system as? any SurveyedSystem

@@ -45,9 +45,7 @@ struct WindUp: Phase {
         }
     }
 
-    /// Returns the reason why the case ended early.
-    ///
-    /// The result is nil if there is no such reason, or if `Ruling` will report the reason itself.
+    /// Returns the reason to record for a case that ended early; nil if no reason needs to be recorded.
     ///
     /// - Parameter isRefused: Whether the case was not allowed to begin, for example because its sandbox is not
     ///   isolated.
@@ -58,12 +56,19 @@ struct WindUp: Phase {
         let thrown = Objection(reportedError, cause: isRefused ? .start : cause)
         let isInterrupted = thrown.cause == .cutOff
         if isInterrupted { return record.cutOff ?? thrown }
-        // `Ruling` later judges the record, and finds some failures by itself, such as lost writes. This function
-        // returns nil for such a failure, so that it is not reported twice.
-        let foundByRuling = Ruling.finalObjection(to: record)
-        // Prefer the error that a phase has recorded. The drill's test code may have caught that error, and thrown a
-        // different one.
-        if let errorOfPhase = record.ending { return errorOfPhase == foundByRuling ? nil : errorOfPhase }
-        return foundByRuling == nil ? thrown : nil
+        return reasonToRecord(for: thrown, in: record)
+    }
+
+    /// Chooses the reason to record after a case has thrown an error; nil if the verdict already has its reason.
+    private func reasonToRecord(for thrown: Objection, in record: CaseRecord) -> Objection? {
+        // A drill's verdict always reports lost writes and crashing services, even if no reason is recorded.
+        let alreadyInVerdict = Ruling.finalObjection(to: record)
+        // The drill's test code may have caught a phase's error and thrown another one. The phase's error is the cause.
+        if let errorOfPhase = record.ending {
+            let wouldAppearTwice = errorOfPhase == alreadyInVerdict
+            return wouldAppearTwice ? nil : errorOfPhase
+        }
+        // No phase has failed. Use the thrown error only if no lost write or crash explains the end of the case.
+        return alreadyInVerdict == nil ? thrown : nil
     }
 }

@@ -80,17 +80,19 @@ struct QuietRuns: Sendable {
     func explain(_ record: inout CaseRecord, in place: Place, say: (String) -> Void) async throws {
         var currentNeed = QuietRunNeed(of: record)
         while let need = currentNeed {
-            // First try the simplest plan that has not been tried yet, if the cache has its result.
-            if let nextPlan = need.next, let run = await cached(nextPlan) {
+            // The cache may have a quiet run that this case has not used yet. That is faster than a new sandbox.
+            if let unusedPlan = need.next, let run = await cached(unusedPlan) {
                 currentNeed = add(run, for: need, to: &record)
                 continue
             }
-            say("quiet run of \(need.goal.words), to see what changes without a fault")
-            try await make(need.goal, in: place) { run in
+            let planToRun = need.goal
+            say("quiet run of \(planToRun.words), to see what changes without a fault")
+            // The new run reports several results, for example after 0 s, 10 s and 30 s. The closure gets each one.
+            try await make(planToRun, in: place) { run in
                 currentNeed = add(run, for: need, to: &record)
-                let stillNeedsThisPlan =
-                    currentNeed?.reading == need.reading && currentNeed?.goal == need.goal
-                return stillNeedsThisPlan
+                let isAboutSameSurvey = currentNeed?.reading == need.reading
+                let shouldKeepRunning = isAboutSameSurvey && currentNeed?.goal == planToRun
+                return shouldKeepRunning
             }
         }
     }
@@ -101,11 +103,12 @@ struct QuietRuns: Sendable {
         return QuietRunNeed(of: record)
     }
 
-    /// Returns the short quiet runs that all cases share from the cache; nil if any of them is missing.
+    /// Reads from the cache the plain quiet runs, which are the same for all cases; nil if any of them is missing.
     func cachedPlainRuns() async -> [QuietRun]? {
         var runs: [QuietRun] = []
-        for stage in plainPlan.stages {
-            guard let run = await cached(stage) else { return nil }
+        // There is one run without a reboot. If the case may reboot, there is a second run with a reboot.
+        for plan in plainPlan.stages {
+            guard let run = await cached(plan) else { return nil }
             runs.append(run)
         }
         return runs
@@ -121,7 +124,7 @@ struct QuietRuns: Sendable {
         if !hadError {
             try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
         }
-        // `isFresh` means "just made, and not read from the cache". So it is set only after the run has been cached.
+        // Set this flag last, so that the copy in the cache does not have it. Only a newly made run is fresh.
         run.isFresh = true
         return run
     }

@@ -37,7 +37,8 @@ struct QuietSandbox {
     /// Runs the next stage of the plan, and returns what has changed by itself since the first survey.
     mutating func complete(_ stage: QuietRun.Plan) async throws -> QuietRun {
         Reporter.shared.quote("quiet run: \(stage.words)", of: source.title)
-        // `stage.restarts` is also true for all stages after the reboot. Only the one with 0 seconds does the reboot.
+        // A stage ends with a survey, `stage.seconds` after the last boot. A quiet run reboots at most one time: in the
+        // stage that surveys the lab 0 s after that reboot.
         let mustRebootNow = stage.restarts && stage.seconds == 0
         if mustRebootNow {
             _ = try await system.restart()
@@ -52,14 +53,16 @@ struct QuietSandbox {
         return try await result(of: stage)
     }
 
-    /// Does what a case also does to its lab: it runs the probes, takes the backup, and sends the section's requests.
+    /// Repeats the harmless actions of a case: its probes, its backups, and the GET requests in its runbook section.
+    ///
+    /// These actions can change data too. For example, a probe may log in. A quiet run calls this before each of its
+    /// surveys, except the one at its start.
     private mutating func useLabLikeACase() async throws {
-        // The quiet run must run the probes too, because a probe can change data, for example by logging in.
         _ = try await system.becomesHealthy(within: .seconds(120) * slowdown)
-        // A case takes two backups: before the fault and after the recovery. The quiet run also takes two, one in each
-        // of its first two stages.
-        if completedStages < 2 { try await backup?.take() }
-        if completedStages == 0, plan.repeatsRequests { hasFailedRequest = try await !repeatRequests() }
+        let earlierCalls = completedStages
+        // A case takes two backups, one before the fault and one after the recovery. So the quiet run takes two also.
+        if earlierCalls < 2 { try await backup?.take() }
+        if earlierCalls == 0, plan.repeatsRequests { hasFailedRequest = try await !repeatRequests() }
     }
 
     /// Runs the lab's scheduled jobs; `source.jobs` is set only in `drillctl apply`.
@@ -96,19 +99,19 @@ struct QuietSandbox {
 
     /// Surveys the lab after a boot, and returns what the boot has changed.
     ///
-    /// It waits up to two times for the services to start. If a service is still missing after that, the returned run
-    /// has an error that names the service.
+    /// If a service is set to start at boot and does not start in time, the returned run has an error that names it.
     private func surveyAfterBoot(_ stage: QuietRun.Plan) async throws -> QuietRun {
-        // The differences that appear without a fault, such as a service that is not set to start at boot. The first
-        // try finds them, so that the second try does not wait for them to go away.
+        // Services need time to start. If the lab has already run for a while since the boot, they have had that time.
+        let secondsSinceBoot = stage.seconds
+        let firstTimeout = secondsSinceBoot == 0 ? 30 : 0
         var normalChanges = Churn()
-        // Right after the boot, the first try waits up to 30 s for the services. In a later stage, they have already
-        // had at least 10 s to start, so the first try does not wait.
-        let firstTimeout = stage.seconds == 0 ? 30 : 0
+        // If a service is late, the lab is surveyed a second time, with a longer timeout.
         for timeout in [firstTimeout, 90] {
             let (afterBoot, _) = try await system.survey(
                 untilLike: first, within: .seconds(timeout) * slowdown, readsTwice: false
             ) { current in SurveyComparison(from: first, to: current, churn: normalChanges) }
+            // A missing service is late only if it is set to start at boot. Any other missing service is a normal
+            // change, and the next survey does not wait for it.
             normalChanges = Churn(from: first, running: running, booted: afterBoot)
             let haveAllStarted = normalChanges.boot.late.isEmpty
             if haveAllStarted {

@@ -11,7 +11,9 @@ struct RestoredQuietLab: QuietLab {
     let profile: any SurveyedProfile
     /// The case's name in progress messages.
     let title: String
-    /// The case whose backup the quiet runs take; nil if the profile declares no such case.
+    /// The case for which the quiet runs are made; it defines how they back up the lab's data.
+    ///
+    /// If this is nil, the quiet runs skip that backup.
     var drillCase: DrillCase?
     /// The simple HTTP GET requests of the case's section, which a quiet run repeats.
     ///
@@ -21,10 +23,12 @@ struct RestoredQuietLab: QuietLab {
     var jobs: (any ScheduledJobs)?
 
     /// Whether a quiet run keeps its full surveys, as test data for this tool's own tests.
-    ///
-    /// This is always false in `drillctl apply`, whose quiet runs can be too long to keep. Only that command sets
-    /// `jobs`.
-    var isRecorded: Bool { fixture.subject.settings.recordings != nil && jobs == nil }
+    var isRecorded: Bool {
+        let wantsTestData = fixture.subject.settings.recordings != nil
+        // Only the quiet runs of `drillctl apply` start scheduled jobs. Those runs can be too long to keep.
+        let isApplyCommand = jobs != nil
+        return wantsTestData && !isApplyCommand
+    }
 
     /// Returns the cache key of a quiet run, which has every input that can affect the run's result.
     func key(of plan: QuietRun.Plan) throws -> CacheKey {
@@ -67,18 +71,20 @@ struct RestoredQuietLab: QuietLab {
 }
 
 extension DrillFixture {
-    /// Returns the source of the quiet runs for one case; nil if the profile does not support surveys.
+    /// Returns the object that makes and caches one case's quiet runs; nil if the profile does not support surveys.
     func quietRuns(of plan: DrillPlan) -> QuietRuns? {
         guard let profile = environment.profile as? any SurveyedProfile else { return nil }
         let name = plan.declaredName
         let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
-        // A quiet run repeats only the section's simple HTTP GET requests. `alone` is nil for all other requests.
+        // A quiet run repeats the simple HTTP GET requests of the runbook section. `alone` is such a request as a
+        // command that can run without the other steps. For any other kind of request, it is nil.
         let repeatableRequests = plan.section.requests.compactMap(\.alone)
         let lab = RestoredQuietLab(
             fixture: self, profile: profile, title: plan.title, drillCase: drillCase,
             requests: repeatableRequests)
         let mayReboot = profile.judgesBySurvey && drillCase?.skipRestart == nil
-        return QuietRuns(lab: lab, cache: environment.cache, shared: plainQuietRuns, mayReboot: mayReboot)
+        let runsOfAllCases = plainQuietRuns
+        return QuietRuns(lab: lab, cache: environment.cache, shared: runsOfAllCases, mayReboot: mayReboot)
     }
 
     /// Waits until the short quiet runs that all cases share are available.

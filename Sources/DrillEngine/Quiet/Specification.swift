@@ -37,7 +37,8 @@ struct Specification: Codable, Sendable {
     /// Asks all questions again, and drops each answer that differs from the earlier one.
     mutating func confirm(in system: any QuestionedSystem) async throws {
         let round = try await system.answers(untilLike: self)
-        // A busy host can cause a timeout by chance. The specification is then not cached.
+        // A request may have timed out only because the host was busy. The cache must not keep such a result, so mark
+        // it with `mayBeChance`.
         if answers.differsByTimeout(from: round) { mayBeChance = true }
         answers.confirm(by: round)
     }
@@ -46,19 +47,24 @@ struct Specification: Codable, Sendable {
 extension QuietRuns {
     private static let kindOfAnswers = "answers"
 
-    /// Returns the questions for the healthy lab with its answers, from the cache or else by asking a new sandbox.
+    /// Returns typical requests of clients, such as for a web page, with the answers that the healthy lab gives.
+    ///
+    /// If the cache does not have them, the requests are sent to a new sandbox. `place` says how that sandbox gets room
+    /// on the host.
     func specification(in place: Place, say: @Sendable (String) -> Void) async throws -> Specification {
         if let cached = await cachedSpecification() { return cached }
         guard let lab = lab as? RestoredQuietLab else { throw NotYet("the lab has no checkpoint") }
         say("asking the healthy lab what its clients get")
         let asked = try await ScratchLab.with(lab.restore(in: place), of: lab.profile, ask)
         var specification = asked.specification
-        // Find out whether the questions have changed the lab, for example by raising a counter of visits. Changes that
-        // also happen in a quiet run do not count.
-        let runsWithoutRestart = try await plain(in: place, say: say).filter { !$0.plan.restarts }
+        // Find out whether the requests have changed the lab, for example by raising a counter of visits. Changes that
+        // also happen in a quiet run are ignored.
+        let quietRuns = try await plain(in: place, say: say)
+        let runsWithoutRestart = quietRuns.filter { run in !run.plan.restarts }
         let effectsOfAsking = SurveyComparison(
             from: asked.before, to: asked.after, churn: runsWithoutRestart.churn)
-        specification.leavesNoTrace = !effectsOfAsking.hasFindings
+        let haveRequestsChangedLab = effectsOfAsking.hasFindings
+        specification.leavesNoTrace = !haveRequestsChangedLab
         await keep(specification)
         return specification
     }
@@ -82,7 +88,9 @@ extension QuietRuns {
         return key
     }
 
-    /// Asks a lab the questions, and surveys it before and after that.
+    /// Sends typical requests of clients to a lab, and surveys the lab before and after that.
+    ///
+    /// The returned `specification` has the requests and the lab's answers.
     private func ask(_ scratch: ScratchLab) async throws -> (
         specification: Specification, before: LabSurvey, after: LabSurvey
     ) {
@@ -90,9 +98,10 @@ extension QuietRuns {
             throw NotYet("the lab cannot be asked")
         }
         let before = try await scratch.survey()
+        // This initializer chooses the requests and sends them.
         var specification = try await Specification(of: system, surveyedAs: before)
         let after = try await scratch.survey(after: before)
-        // Ask again after a reboot, to drop answers that change at each boot, such as a new certificate.
+        // Send the requests again after a reboot, to drop answers that change at each boot, such as a new certificate.
         // A failed restart is ignored here, because the quiet run reports it.
         if mayReboot, (try? await system.restart()) != nil {
             _ = try await system.settledSurvey(withData: false, after: before)

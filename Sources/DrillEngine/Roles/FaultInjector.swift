@@ -15,7 +15,9 @@ public protocol FaultInjector: Sendable {
     var bystanders: Set<String> { get }
     /// The redundant stores, which must keep working without the broken part.
     ///
-    /// Each must accept a write after the fault, and before the first manual step that touches a machine.
+    /// A manual step on a machine, such as switching it on, may repair the broken part. So before such a step, the
+    /// drill checks that each of these stores has accepted a write since the fault. A section without such a step does
+    /// not get this check.
     var survivors: Set<String> { get }
 
     /// Does any slow preparation before the injection, so that its time does not count as outage, recovery time or loss.

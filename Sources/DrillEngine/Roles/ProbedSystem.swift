@@ -35,7 +35,7 @@ package protocol ProbedSystem: SystemUnderTest {
 extension ProbedSystem {
     /// By default, no broken services are known.
     package func brokenServices(since seconds: Double) async -> [BrokenService] { [] }
-    /// By default, no failed step is explained by something that the sandbox lacks.
+    /// By default, a step's failure is never blamed on the sandbox, for example on a program that is missing there.
     package func lack(shownBy step: StepRecord) async -> Explanation? { nil }
     /// By default, no probe is known to need a machine that is off.
     package func probeWithoutMachine() async throws -> String? { nil }

@@ -87,10 +87,10 @@ public enum CaseSelection {
         return profile.gates.filter { gate in wantedNames.contains(gate.name.lowercased()) }
     }
 
-    /// Returns the names of the drills that have the cases in `text`.
+    /// Returns the names of the drills that have the cases in `text`, a list such as `pod deleted; node lost`.
     ///
-    /// `text` is a list such as `pod deleted; node lost`. An empty text selects all drills. It also selects all
-    /// fidelity gates, which check that the healthy lab is like production.
+    /// An empty `text` selects everything that the profile can run. The result then names all drills, and also all
+    /// checks that the healthy lab is like production (``FidelityGate``).
     ///
     /// - Throws: `DrillError` for a case that no drill has.
     public static func drills(of profile: any Profile, having text: String) throws -> [String] {

@@ -125,8 +125,8 @@ public actor CurrentRun {
             return draft
         }
         draft.add(try await parity(of: fixture, with: inspection, in: run))
-        // The baseline is the state of the machines that a recovery must not change. A sandbox that has only the
-        // operator's side has no machines, and so no baseline.
+        // The baseline records things on the lab's machines, such as a database's settings, to compare them after the
+        // recovery. A profile may define no machines, so that its sandbox has only the operator's side.
         if !sandbox.machines.isEmpty { try await addBaseline(of: system, to: &draft) }
         return draft
     }
@@ -148,29 +148,32 @@ public actor CurrentRun {
 
     /// Checks that a sandbox is isolated from production.
     ///
-    /// - Returns: Nil if the sandbox is isolated. Otherwise the error, for the case's verdict.
-    /// - Throws: The same error, if no verdict may be written yet because the run's record is incomplete.
+    /// - Returns: Nil if the sandbox is isolated. Otherwise the error of the check, which becomes the case's verdict.
+    /// - Throws: The error of the check, if the verdict must be written later.
     private func checkIsolation(with inspection: Inspection, in run: EvidenceRun) async throws -> (any Error)?
     {
         do {
+            // This throws if the run's first isolation check has failed.
             try Self.mayGoOn(run.record)
+            // The results of the run's first check are saved as evidence.
             try await inspection.proveIsolation { checks in try Self.keep(checks, in: run) }
             return nil
         } catch {
             try Task.checkCancellation()
-            // Writing a verdict makes `run.json` read-only. If a later case may still add the software versions to that
-            // file, throw, so that this case writes no verdict now.
-            if Self.stillExpectsVersions(run.record) { throw error }
+            // The first verdict of a run makes `run.json` read-only. So no verdict may be written while that file still
+            // waits for the lab's software versions.
+            let mustDelayVerdict = Self.stillExpectsVersions(run.record)
+            if mustDelayVerdict { throw error }
             return error
         }
     }
 
     /// Whether the run's record has no software versions yet, and a later case may still add them.
-    ///
-    /// A case reads the versions after its isolation check. If the run's first isolation check has failed, no case gets
-    /// that far.
     private static func stillExpectsVersions(_ record: RunRecord) -> Bool {
-        guard record.observed.isEmpty else { return false }
+        let softwareVersions = record.observed
+        guard softwareVersions.isEmpty else { return false }
+        // If the run's first isolation check has failed, the sandboxes may be able to reach production. `mayGoOn` then
+        // throws, and stops each later case before it reads the versions.
         let laterCasesMayRun = (try? mayGoOn(record)) != nil
         return laterCasesMayRun
     }
@@ -226,10 +229,11 @@ extension VerdictDraft {
         hasDrift = parity.drift != nil
     }
 
-    /// Updates the draft for a spare sandbox, which was restored in advance.
+    /// Adds to this unfinished verdict what is known about the case's spare sandbox.
     ///
-    /// A survey of the waiting sandbox is reused if it is still valid. A wait of over a minute is noted in the verdict.
+    /// To save time, `drillctl watch` starts a spare sandbox before a case needs it. `drillctl run` never does.
     fileprivate mutating func addDetails(of spare: SpareLab.Taken, profile: any Profile) {
+        // The spare may have been surveyed while it waited. The case can then reuse that survey.
         if let reading = spare.reading, reading.isValid(for: profile) { earlyReading = reading }
         if spare.age > .seconds(60) {
             verdict.note(
