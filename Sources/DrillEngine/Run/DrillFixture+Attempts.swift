@@ -34,21 +34,26 @@ extension DrillFixture {
         do {
             while true {
                 if let ending = try await attempt(plan, in: run, search: &search, body) { return ending }
-                // In the next attempt, the operator starts the section over just once: after `search.step`.
+                // The variant "started over" has failed, and the drill must find out which step is to blame. So the
+                // next attempt interrupts the operator after only one step.
                 plan.onlyBreak = search.step
             }
         } catch {
-            // If the first attempt has failed and a later attempt throws, the first attempt's verdict is still saved.
+            // The error may come from an extra attempt, made only to find the step that caused the case to fail. The
+            // verdict of that original failure must still be saved.
             let failedFirstAttempt = try search.giveUp()
             _ = try await failedFirstAttempt?.finish()
             throw error
         }
     }
 
-    /// Makes one attempt at a case in a fresh sandbox, and returns the verdict; nil if another attempt is needed.
+    /// Runs a case in a fresh sandbox, and returns its verdict; nil if the case must run again.
+    ///
+    /// Only the bad-night variant "started over" runs again. It interrupts the operator after every step, so a failure
+    /// does not show which step is to blame. Further attempts test one step each.
     ///
     /// - Parameters:
-    ///   - search: Remembers the failed first attempt, if there is one, and decides which attempt gives the verdict.
+    ///   - search: The state of the search for the step that is to blame.
     ///   - body: Runs the phases of the case.
     private func attempt(
         _ plan: DrillPlan, in run: CurrentRun, search: inout BreakSearch,

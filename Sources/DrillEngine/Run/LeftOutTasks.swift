@@ -6,12 +6,16 @@ package import Machines
 package struct LeftOutTasks: Codable, Sendable {
     /// The names of tasks and modules that the manifest lists under `ansible.leaveOut`.
     private let entries: [String]
-    /// The tasks that were skipped because of these entries, in the order of the playbooks.
+    /// The Ansible tasks that `ansible.leaveOut` in the manifest has skipped, in the order of the playbooks.
     package let tasks: [String]
 
     private static let fileName = ".left-out.json"
 
-    /// Creates a record of the manifest's entries and of the tasks that they matched.
+    /// Creates a record of the Ansible tasks that were skipped while a lab was built.
+    ///
+    /// - Parameters:
+    ///   - entries: The names of tasks and modules to skip, as the manifest lists them under `ansible.leaveOut`.
+    ///   - tasks: The tasks that matched one of those names.
     package init(entries: [String], tasks: [String]) {
         self.entries = entries
         self.tasks = tasks
@@ -34,9 +38,10 @@ package struct LeftOutTasks: Codable, Sendable {
         try SharedPath("\(sandbox.safe)/\(Self.fileName)").replace(with: JSONEncoder().encode(self))
     }
 
-    /// The sentence for a verdict that lists the skipped Ansible tasks, and the entries of `ansible.leaveOut`.
+    /// A sentence that tells the reader of a verdict which Ansible tasks were skipped while the lab was built.
     ///
-    /// `tasks` covers only the lab's build. The entries also apply later, if a step of the runbook runs a playbook.
+    /// More tasks may be skipped later, if the runbook runs a playbook. So the sentence also quotes the manifest's
+    /// setting `ansible.leaveOut`, which says what to skip.
     package var sentence: String {
         let quotedTasks = tasks.map { "\"\($0)\"" }.joined(separator: ", ")
         let named = tasks.isEmpty ? "none while the lab was built" : quotedTasks

@@ -1,10 +1,8 @@
 import Evidence
 
-/// The cases whose lab did not start or could not be inspected.
+/// Writes the verdict `unproven` for each case whose lab did not start or could not be inspected.
 ///
-/// Each gets the verdict `unproven`. Otherwise the run would look as if every case had passed.
-///
-/// These verdicts wait until some lab has started. If no lab starts, the run has no verdicts.
+/// Without these verdicts, a run could look as if every case had passed.
 actor MissedCases {
     private struct Missed {
         let label: CaseLabel
@@ -17,9 +15,10 @@ actor MissedCases {
     /// The run's evidence folder, and a template for new verdicts; nil until the first lab of the run has started.
     private var ready: (run: EvidenceRun, blank: Verdict)?
 
-    /// Records the verdict `unproven` for a case whose lab could not be started.
+    /// Queues the verdict `unproven` for a case whose lab could not be started, and writes the queue if possible.
     ///
-    /// If no lab of this run has started yet, the verdict is only queued. ``open(_:blank:)`` writes it later.
+    /// A run's evidence must include facts from a running lab. So nothing is written until the lab of another case
+    /// has started.
     ///
     /// - Throws: `EvidenceError` if the verdict cannot be written.
     func add(_ label: CaseLabel, because error: any Error, redactor: Redactor) throws {

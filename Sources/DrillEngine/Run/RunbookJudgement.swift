@@ -4,7 +4,7 @@ package import Machines
 package import Operator
 package import Runbooks
 
-/// A profile that can list what a runbook may use in its lab, without starting a machine.
+/// A profile that can list its lab's hosts, variables and programs, so that a runbook can be checked without a lab.
 package protocol CheckableProfile: Profile {
     /// Returns the lab's hosts, variables and programs, without building or downloading anything.
     func checked(cache: Cache?) -> CheckedProfile
@@ -91,9 +91,9 @@ package struct RunbookJudgement: Sendable {
         }
     }
 
-    /// A message for each runbook problem that only a newer version of the manifest's format (`schema`) refuses.
+    /// A message for each problem in the runbook that is tolerated only because the manifest has an old `schema`.
     ///
-    /// Each message names the first version in which that problem would stop the drill.
+    /// `schema` is the version of the manifest's format. A message names the first version that would stop the drill.
     fileprivate var toleratedWithSchemas: [String] {
         let findings = sections.flatMap(\.findings)
         return tolerated.map { problem in

@@ -57,10 +57,13 @@ extension Selection {
     package func refuseEmpty(
         _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
     ) throws {
-        let suitesWithCases = try choose(from: profile).names + profile.gates.map(\.name)
-        guard Self.filters(filters, missAllOf: suitesWithCases) else { return }
+        // `choose` keeps only the drills that have a case which matches the environment variable CASES.
+        let drillSuites = try choose(from: profile).names
+        // A fidelity gate checks that the lab is like production. Each one is a test suite too.
+        let fidelityGateSuites = profile.gates.map(\.name)
+        guard Self.filters(filters, missAllOf: drillSuites + fidelityGateSuites) else { return }
         if profile.hasSuite(named: suite) {
-            // The drill exists in this profile. So it is empty because the variable CASES matches none of its cases.
+            // The profile has this drill, so CASES must have excluded all its cases.
             let caseNames = try profile.drill(named: suite).cases.map(\.name).joined(separator: "; ")
             throw DrillError("CASES names no case of \(suite)", next: "choose one of these: \(caseNames)")
         }

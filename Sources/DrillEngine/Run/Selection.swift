@@ -15,6 +15,8 @@ package struct Selection: Sendable {
         }
 
         /// The names of the selected test suites, such as `VaultSeal`, without duplicates.
+        ///
+        /// Each drill is one suite. So is each of the `gates`, which are checks that the lab is like production.
         package var names: [String] {
             var listedNames: Set<String> = []
             let drillNames = cases.map(\.drill).filter { listedNames.insert($0).inserted }

@@ -14,7 +14,9 @@ public struct VerdictDraft: Sendable {
     var refusal: (any Error)?
     /// Whether the case may not run because the lab's software versions differ from those that `parity.yml` lists.
     var hasDrift = false
-    /// A record of what a recovery must not change in the lab, taken before any fault; nil if it could not be read.
+    /// The state that a recovery must not change, such as the output of the manifest's `baseline` commands.
+    ///
+    /// It is read before any fault, and is nil if reading failed.
     var baseline: (any Baseline)?
     /// Returns the object that makes the quiet runs for a case; nil if the case has none.
     ///

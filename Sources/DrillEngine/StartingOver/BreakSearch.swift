@@ -7,7 +7,7 @@ import Judges
 /// every step. If it fails, each further attempt has only one break, and runs in a fresh sandbox. In the end, the case
 /// gets the verdict and the evidence of just one attempt.
 struct BreakSearch {
-    /// The first attempt, which started over several times and failed; nil if no search is in progress.
+    /// The case's failed first attempt, kept while further attempts find the step that is to blame; otherwise nil.
     private(set) var first: Attempt?
     /// The breaks that are still to be tried, one in each attempt; 3 means starting over after step 3.
     private var untried: ArraySlice<Int> = []
@@ -15,48 +15,57 @@ struct BreakSearch {
     /// The number of the step after which the next attempt restarts the section; nil before the search begins.
     var step: Int? { untried.first }
 
-    /// Returns the attempt that gives the case its verdict; nil if the search needs another attempt.
+    /// Returns the attempt whose verdict the case gets; nil if the case must run again.
+    ///
+    /// The variant "started over" interrupts the operator after every step, so a failure does not show which step is to
+    /// blame. The case then runs again for each step, with only that one interruption, until an attempt does not pass.
     ///
     /// - Parameter attempt: The attempt that has just finished.
     mutating func conclusion(after attempt: Attempt) throws -> Attempt? {
-        guard let first else {
-            let hasBegunSearch = try beginIfNeeded(with: attempt)
-            return hasBegunSearch ? nil : attempt
+        guard let firstAttempt = first else {
+            let mustRunAgain = try beginIfNeeded(with: attempt)
+            return mustRunAgain ? nil : attempt
         }
         untried.removeFirst()
-        // In the search, each attempt starts over just once. If it passes, the next attempt tries another step.
-        let goesOn = attempt.verdict.result == .passed && !untried.isEmpty
-        if goesOn { return nil }
-        defer { self.first = nil }
-        return try decidingAttempt(first: first, last: attempt)
+        // This attempt tested whether one step is to blame for the case's failure. A pass means that it is not.
+        let mustTestNextStep = attempt.verdict.result == .passed && !untried.isEmpty
+        if mustTestNextStep { return nil }
+        defer { first = nil }
+        return try decidingAttempt(first: firstAttempt, last: attempt)
     }
 
-    /// Chooses whether the first or the last attempt gives the case its verdict.
+    /// Chooses the attempt whose verdict the case gets, after a failed case was run again to find the cause.
     ///
-    /// The first attempt restarted the section after every step, and failed. The last attempt restarted it only once.
-    private func decidingAttempt(first: Attempt, last: Attempt) throws -> Attempt? {
+    /// The last attempt is chosen, unless the first one lost data and the last one did not fail.
+    ///
+    /// - Parameters:
+    ///   - first: The failed attempt, in which the operator was interrupted many times.
+    ///   - last: The latest attempt, in which the operator was interrupted only one time.
+    private func decidingAttempt(first: Attempt, last: Attempt) throws -> Attempt {
         let hasLastFailed = last.verdict.result == .failed
-        // Data loss can depend on timing. So a loss in the first attempt fails the case, even if it did not recur.
+        // Data loss can depend on timing. So an attempt that lost data fails the case, even if later attempts pass.
         if !hasLastFailed, first.hasLostSomething {
-            var failure = try giveUp()
-            failure?.verdict.note("No single break was seen to repeat this loss.")
+            try first.evidence.putBack()
+            var failure = first
+            failure.verdict.note("No single break was seen to repeat this loss.")
             return failure
         }
+        // A case keeps the evidence of only one attempt, so delete that of the first.
         try first.evidence.discardSetAside()
         return hasLastFailed ? last : Self.addingWarning(about: first, to: last)
     }
 
-    /// Ends the search, and returns the failed first attempt; nil if no search has begun.
-    ///
-    /// The evidence of that attempt was moved away during the search, and is now moved back.
+    /// Stops looking for the step that made a case fail, and returns the attempt that originally failed, if any.
     func giveUp() throws -> Attempt? {
+        // The first attempt's evidence was moved away, so that later attempts could use its folder.
         try first?.evidence.putBack()
         return first
     }
 
-    /// Begins to search for the step after which starting over fails; returns false if no search is needed.
+    /// Prepares further attempts, to find the step that made `attempt` fail; returns false if none are needed.
     ///
-    /// A search is needed if the attempt has failed, and its operator has started the section over more than once.
+    /// In the variant "started over", the operator is interrupted and begins again at step 1. Each interruption is
+    /// called a break. If a failed attempt had several breaks, any of them could be the cause.
     private mutating func beginIfNeeded(with attempt: Attempt) throws -> Bool {
         let section = attempt.record.section
         guard attempt.verdict.result == .failed, section.breaks.count > 1, let lastBreak = section.breaks.last
@@ -67,24 +76,28 @@ struct BreakSearch {
         attempt.say("looking for the step after which starting over fails, in a fresh sandbox")
         try attempt.evidence.setAside()
         first = attempt
-        // The last restart before the failure is the likeliest cause, so it is tried first. If it came after step 3 of
-        // 5, the steps are tried in the order 3, 2, 1, 4, 5.
+        // Each further attempt interrupts the operator after one step. The likeliest cause of the failure is the last
+        // interruption, so it is tested first. If it came after step 3 of 5, the order is 3, 2, 1, 4, 5.
         let earlierSteps = (1...lastBreak).reversed()
         let laterSteps = (1...section.lines.count).dropFirst(lastBreak)
         untried = ArraySlice(earlierSteps) + laterSteps
         return true
     }
 
-    /// Returns `attempt` with a warning that quotes the failure of the first attempt.
+    /// Adds a warning to a later attempt at a case, to say that the first attempt failed.
     ///
-    /// In the first attempt, the operator started over many times in a row. That can reach a limit that a real operator
-    /// would not reach, such as systemd's limit on restarts. So that failure is only a warning.
-    private static func addingWarning(about first: Attempt, to attempt: Attempt) -> Attempt {
-        var attempt = attempt
-        let finding =
-            attempt.verdict.result == .passed ? "No single break fails this case, but it" : "This case"
+    /// The first attempt had many "breaks": interruptions after which the operator begins again at step 1. So many can
+    /// reach a limit that a person would not reach, such as systemd's limit on restarts. The later attempt had only one
+    /// break and did not fail, so a warning is enough.
+    private static func addingWarning(about first: Attempt, to laterAttempt: Attempt) -> Attempt {
+        var attempt = laterAttempt
         let reason = first.evidence.journal.redact(first.verdict.reason).brief
-        attempt.verdict.warn("\(finding) failed with many breaks in a row: \(reason)")
+        if attempt.verdict.result == .passed {
+            attempt.verdict.warn(
+                "No single break fails this case, but it failed with many breaks in a row: \(reason)")
+        } else {
+            attempt.verdict.warn("This case failed with many breaks in a row: \(reason)")
+        }
         return attempt
     }
 }

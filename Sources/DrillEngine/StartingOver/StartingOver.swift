@@ -14,15 +14,17 @@ struct StartingOver {
 
     /// The only step after which the operator starts over, counted from 1; nil if that happens after every step.
     private var onlyBreak: Int? { plan.onlyBreak ?? plan.variant?.afterStep }
+    private var isInterruptedAfterEveryStep: Bool { onlyBreak == nil }
 
-    /// Runs the section like an operator who is interrupted and starts over, and then runs it once to its end.
+    /// Runs the section for the bad-night variant "started over".
+    ///
+    /// First come one or more interrupted runs, each of which begins at step 1. Then comes one complete run.
     ///
     /// - Returns: The output of each step that ran.
     func follow(in lab: CaseLab, _ record: inout CaseRecord) async throws -> [String] {
         let began = lab.now
-        let interrupted = try await followWithBreaks(in: lab, &record)
-        let restartsAfterEveryStep = onlyBreak == nil
-        if restartsAfterEveryStep { noteStepsWithoutBreak(in: &record) }
+        let interrupted = try await followWithInterruptions(in: lab, &record)
+        if isInterruptedAfterEveryStep { noteStepsWithoutInterruption(in: &record) }
         // Only the last run of the section counts as recovery time. So the interrupted runs are recorded as waiting
         // time, and the time of their manual steps is dropped.
         record.draft.addWait(lab.now - began)
@@ -32,26 +34,27 @@ struct StartingOver {
 
     /// Runs the section again and again, a little further each time: step 1, then steps 1 and 2, and so on.
     ///
-    /// A "break" is the end of such a run, where the operator starts over. If `onlyBreak` is set, there is just one
-    /// run.
+    /// If the plan names a single step after which to interrupt the operator, there is just one run, up to that step.
     ///
-    /// - Returns: The output of each step that ran, and the section to run after the last break.
-    private func followWithBreaks(in lab: CaseLab, _ record: inout CaseRecord) async throws -> (
+    /// - Returns: The output of each step that ran, and the section without the finished steps that must not be
+    ///   repeated.
+    private func followWithInterruptions(in lab: CaseLab, _ record: inout CaseRecord) async throws -> (
         outputs: [String], sectionToRepeat: Section
     ) {
         let stepCount = plan.section.steps.count
-        let lastBreak = onlyBreak ?? stepCount
+        let lastStepToRun = onlyBreak ?? stepCount
         var outputs: [String] = []
         var finishedSteps = 0
         var section = plan.section
-        while finishedSteps < lastBreak {
+        while finishedSteps < lastStepToRun {
             // `section` lacks the finished steps that must not be repeated, such as restoring a snapshot.
-            let skippedSteps = stepCount - section.steps.count
-            let repeatedSteps = finishedSteps - skippedSteps
-            let passPlayer = playerForPass(repeating: repeatedSteps, in: lab)
-            let passOutputs = try await passPlayer.follow(section, filling: &record)
-            outputs += passOutputs
-            let newSteps = passOutputs.count - repeatedSteps
+            let removedSteps = stepCount - section.steps.count
+            let repeatedSteps = finishedSteps - removedSteps
+            // This player stops early, usually after the first step that has not run before.
+            let stoppingPlayer = playerThatStops(afterRepeating: repeatedSteps, in: lab)
+            let stepOutputs = try await stoppingPlayer.follow(section, filling: &record)
+            outputs += stepOutputs
+            let newSteps = stepOutputs.count - repeatedSteps
             finishedSteps += newSteps
             if finishedSteps == stepCount { try await waitUntilRecovered(lab) }
 
@@ -62,26 +65,31 @@ struct StartingOver {
         return (outputs, section)
     }
 
-    /// Returns a player that repeats the steps that have already run, runs one new step, and then stops.
+    /// Returns a player that runs the section only up to the operator's next interruption.
     ///
-    /// If the repeated steps were slow, the player saves time: it stops only after a new step that changes the lab.
-    private func playerForPass(repeating repeatedSteps: Int, in lab: CaseLab) -> SectionPlayer {
+    /// That is normally right after the first step that has not run before.
+    ///
+    /// - Parameter repeatedSteps: How many steps at the beginning of the section have run before.
+    private func playerThatStops(afterRepeating repeatedSteps: Int, in lab: CaseLab) -> SectionPlayer {
         let passBegan = lab.now
-        var passPlayer = player
-        passPlayer.goesOn = { [onlyBreak] stepsDone in
-            if let onlyBreak { return stepsDone < onlyBreak }
+        var stoppingPlayer = player
+        stoppingPlayer.goesOn = { [onlyBreak] stepsDone in
+            // The plan may name a single step after which the operator is interrupted.
+            if let lastStepToRun = onlyBreak { return stepsDone < lastStepToRun }
             let isStillRepeating = stepsDone < repeatedSteps
             if isStillRepeating { return true }
             let isBeforeFirstNewStep = stepsDone == repeatedSteps
             if isBeforeFirstNewStep {
                 let secondsOfRepeating = (lab.now - passBegan) / Double(lab.slowdown)
+                // `seesNoChange()` compares the lab with this survey. Without a survey, it returns false.
                 await lab.stepWatch.surveyIfSlow(secondsOfRepeating: secondsOfRepeating)
                 return true
             }
-            // Go on only if surveys show that the new step changed nothing. Without surveys, the player stops here.
+            // Interrupting the operator costs time, because all steps then run again. After a step that has changed
+            // nothing, an interruption would test nothing new. So in that case the section continues.
             return await lab.stepWatch.seesNoChange()
         }
-        return passPlayer
+        return stoppingPlayer
     }
 
     /// Waits until the lab is healthy and accepts writes, before the section runs for the last time.
@@ -102,16 +110,18 @@ struct StartingOver {
         return section
     }
 
-    /// Adds a note to the verdict that lists each step after which the operator went on, and did not start over.
+    /// Notes in the verdict which interruptions were left out to save time.
     ///
-    /// To save time in a slow section, the operator does not start over after a step that changes nothing.
-    private func noteStepsWithoutBreak(in record: inout CaseRecord) {
+    /// The variant "started over" normally interrupts the operator after every step, and begins again at step 1.
+    /// In a slow section, there is no interruption after a step that changes nothing.
+    private func noteStepsWithoutInterruption(in record: inout CaseRecord) {
+        let interruptedAfter = record.section.breaks
         var lines: [String] = []
-        for (index, step) in plan.section.steps.enumerated() where !record.section.breaks.contains(index + 1)
-        {
+        for (index, step) in plan.section.steps.enumerated() where !interruptedAfter.contains(index + 1) {
             lines.append("\(step.position)")
         }
         guard !lines.isEmpty else { return }
+        // A step without an interruption still runs again, whenever the operator starts over after a later step.
         record.draft.note(
             "The section is slow, so the operator did not start over after the steps that were seen to change "
                 + "nothing: line \(lines.joined(separator: ", ")). They were repeated all the same.")
@@ -149,18 +159,19 @@ struct LearnUsualChanges: Phase {
     ///
     /// Later, these changes are ignored when the drill asks whether a step of the runbook has changed the lab.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async {
-        guard mayLeaveOutBreaks, record.surveysData,
+        guard needsToKnowWhichStepsChangeLab, record.surveysData,
             let system = lab.system as? any SurveyedSystem, let first = record.survey?.before
         else { return }
         await lab.stepWatch.learn(since: first) { try? await system.survey(withData: true, after: first) }
     }
 
-    /// Whether the operator may save time by starting over only after the steps that change the lab.
+    /// Whether the drill needs to know which steps of the section change the lab.
     ///
-    /// This applies to a long section, in the variant that would otherwise start over after every step.
-    private var mayLeaveOutBreaks: Bool {
+    /// The variant "started over" begins the section again after every step, which is slow in a long section. There,
+    /// the drill saves time: it does not begin again after a step that has changed nothing.
+    private var needsToKnowWhichStepsChangeLab: Bool {
         guard let variant = plan.variant, variant.kind == .startedOver else { return false }
-        let hasSingleBreak = plan.onlyBreak != nil || variant.afterStep != nil
-        return !hasSingleBreak && plan.section.steps.count >= StepWatch.fewestSteps
+        let startsOverOnlyOneTime = plan.onlyBreak != nil || variant.afterStep != nil
+        return !startsOverOnlyOneTime && plan.section.steps.count >= StepWatch.fewestSteps
     }
 }

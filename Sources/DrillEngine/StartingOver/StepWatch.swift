@@ -5,7 +5,7 @@ import Surveys
 /// In the variant "started over", the operator begins the section again after each step, which can be slow. If step 3
 /// changes nothing, starting over after step 3 tests the same as starting over after step 2. So it can be left out.
 actor StepWatch {
-    /// The number of steps that a section needs before the drill may skip some of the operator's restarts to save time.
+    /// The minimum length of a section, in steps, for which the drill checks whether each step changes the lab.
     static let fewestSteps = 5
     /// Repeating the finished steps counts as slow if it takes more than this many seconds.
     private static let slowPass = 20.0
@@ -36,13 +36,14 @@ actor StepWatch {
         unread = first.unread
     }
 
-    /// Surveys the lab before a step, so that ``seesNoChange()`` can tell afterwards whether the step changed it.
+    /// Surveys the lab before a step, but only if repeating the earlier steps was slow.
     ///
-    /// If the step changes nothing, the operator need not start the section over after it. A survey takes time too, so
-    /// it is taken only if starting over is slow.
+    /// The variant "started over" begins the section again after every step. To save time, it does not do so after a
+    /// step that has changed nothing. ``seesNoChange()`` needs this survey to recognize such a step.
     ///
     /// - Parameter secondsOfRepeating: How long it has just taken to repeat the earlier steps.
     func surveyIfSlow(secondsOfRepeating: Double) async {
+        // If repeating the steps is quick, a survey could cost more time than it saves.
         previousSurvey = secondsOfRepeating > Self.slowPass ? await read() : nil
     }
 
