@@ -9,8 +9,8 @@ struct Approval {
     let digest: String
     /// The digest that a key signs to approve the files.
     ///
-    /// It covers the files' contents and modes, and the commits of the base that have edited them. Merging the change
-    /// adds such a commit. So the approval cannot be used again for a later change.
+    /// It is computed from the files' contents, their modes, and their git history on the target branch. Merging the
+    /// change extends that history, so the digest changes. An old approval thus cannot be reused for a later change.
     let subject: String
 
     /// Computes the digests with which a person can approve some changed files; nil if `files` is empty.
@@ -31,14 +31,17 @@ struct Approval {
         return Approval(files: paths, digest: digestForUser, subject: digestToSign)
     }
 
-    /// Returns the files' modes and object ids after the change, and then each commit of the base that has edited them.
-    private static func modesAndHistory(of paths: [String], in changed: LabRepositories.Member) throws
+    /// Returns text that describes the git state of some files, as input for the digest that an approval signs.
+    ///
+    /// The text includes the files' history, so that an approval cannot be reused after the change has been merged.
+    private static func modesAndHistory(of paths: [String], in member: LabRepositories.Member) throws
         -> [String]
     {
-        let listing = try changed.repository.output(["ls-tree", "--full-tree", changed.head, "--"] + paths)
-        let commits = try changed.repository.outputLines(
-            ["--literal-pathspecs", "rev-list", "--full-history", "--no-merges", changed.base, "--"] + paths)
-        return [listing] + commits.sorted()
+        let repository = member.repository
+        let modesAndObjectIDs = try repository.output(["ls-tree", "--full-tree", member.head, "--"] + paths)
+        let commitsBeforeChange = try repository.outputLines(
+            ["--literal-pathspecs", "rev-list", "--full-history", "--no-merges", member.base, "--"] + paths)
+        return [modesAndObjectIDs] + commitsBeforeChange.sorted()
     }
 
     private static func digestOfLines(_ lines: [String]) -> String {

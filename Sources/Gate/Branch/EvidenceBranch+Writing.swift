@@ -39,11 +39,14 @@ extension EvidenceBranch {
         return possibleChains.filter(\.store.hasChain)
     }
 
-    /// Returns the signed descriptions (seals) of the earlier commits of one evidence folder, the newest first.
+    /// Finds the earlier commits of one evidence folder, and returns their signatures (seals), the newest first.
     ///
-    /// - Parameter heads: The id and the last hash of each list of records in that folder.
+    /// - Parameters:
+    ///   - heads: A summary of the folder's records. It is used here only to identify the folder.
+    ///   - keys: The trusted keys. Commits that other keys have signed are ignored.
     private func seals(ofFolderWith heads: [ChainHead], by keys: Set<PublicKey>) -> [EvidenceSeal] {
-        // `trail` is the id of a list of records. The id of a folder's first list also identifies the folder.
+        // An evidence folder has up to two logs, for verdicts and for controls. The id (`trail`) of its first log
+        // serves as the id of the folder.
         let folderID = heads.first?.trail
         return seals(by: keys).filter { $0.heads.first?.trail == folderID }
     }
@@ -61,17 +64,22 @@ extension EvidenceBranch {
         }
     }
 
-    /// Adds a commit that records an approval.
+    /// Adds a signed commit which records that a person has approved some changed files.
     ///
-    /// An approval adds no evidence. So the commit has the same files as the newest commit that a trusted key has signed.
+    /// - Parameters:
+    ///   - digest: The digest of the approved files.
+    ///   - files: Their paths, for the commit message.
+    ///   - key: The key that signs the new commit.
+    ///   - keys: The keys whose earlier commits are trusted.
     func approve(
         _ digest: String, of files: [String], signedBy key: SigningKey, trusting keys: Set<PublicKey>
     ) throws {
-        let newest = seals(by: keys).first
+        // An approval adds no evidence, so its commit copies the contents of the newest trusted commit.
+        let newestTrusted = seals(by: keys).first
         // Without input, `git mktree` writes an empty tree.
-        let tree = try newest?.tree ?? repository.output("mktree")
+        let tree = try newestTrusted?.tree ?? repository.output("mktree")
         try commit(
-            "Approve \(files.joined(separator: ", "))", tree: tree, heads: newest?.heads ?? [],
+            "Approve \(files.joined(separator: ", "))", tree: tree, heads: newestTrusted?.heads ?? [],
             approval: digest, signedBy: key)
     }
 
@@ -138,8 +146,8 @@ extension EvidenceBranch {
     /// Adds a commit to the local branch, with a signature (the seal) as the last line of its message.
     ///
     /// - Parameters:
-    ///   - heads: The length and the last hash of each list of evidence records that the commit contains.
-    ///   - approval: The digest that the commit approves; nil for a commit that adds evidence.
+    ///   - heads: A summary of the evidence in the commit: for each log, the number of records and the last one's hash.
+    ///   - approval: The digest of changed files that a person has approved; nil for a commit that adds evidence.
     private func commit(
         _ subject: String, tree: String, heads: [ChainHead], approval: String?, signedBy key: SigningKey
     ) throws {

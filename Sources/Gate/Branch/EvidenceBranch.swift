@@ -76,7 +76,7 @@ struct EvidenceBranch {
         return (seal, signer)
     }
 
-    /// Returns the signed descriptions (seals) of the commits that any of these keys has signed, the newest first.
+    /// Returns the commit signatures (seals) on this branch that were made with one of these keys, the newest first.
     func seals(by keys: Set<PublicKey>) -> [EvidenceSeal] {
         signedSeals.filter { keys.contains($0.signer) }.map(\.seal)
     }

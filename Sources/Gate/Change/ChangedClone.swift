@@ -21,7 +21,8 @@ struct ChangedClone: Sendable {
         let changed = lab.changed
         let project = lab.project
         let namesByProfile = names(of: changed.repository, among: clones)
-        // Two profiles may use different names for this repository. The first name in alphabetical order is used.
+        // A profile that copies a repository into its lab ("seeds" it) gives the copy a name, such as `webapp`. If the
+        // profiles use different names, take the alphabetically first. If there is no name, no profile seeds it.
         guard let name = namesByProfile.values.min() else {
             throw GateError(
                 "no profile in \(project.baseName) of \(project.repository.path) seeds \(changed.repository.path); "
@@ -48,10 +49,10 @@ struct ChangedClone: Sendable {
         }
     }
 
-    /// Finds out which files a profile's drills depend on, including files of the changed repository.
+    /// Finds out which files a profile's drills depend on, when the change is in a second repository such as an app's.
     ///
-    /// The changed repository is read at `commit`, and is treated as a subfolder of the profile, such as
-    /// `clones/webapp/`. The profile's own files are read from the project's base.
+    /// The profile's own repository is read at its base commit. The second repository is read at `commit`, and is
+    /// treated as a subfolder of the profile, such as `clones/webapp/`.
     private static func outline(
         of profile: String, in lab: LabRepositories, cloneAt commit: String, below pathPrefix: String
     ) throws -> ProfileOutline {
@@ -72,7 +73,7 @@ struct ChangedClone: Sendable {
     /// Removes ``pathPrefix`` from a path, which gives the file's path inside the clone.
     func pathInClone(of path: String) -> String { String(path.dropFirst(pathPrefix.count)) }
 
-    /// Whether this file of the changed repository defines what a profile tests, as the script of a probe does.
+    /// Whether a profile uses this file to judge its lab, for example as the script of a probe.
     func isNamedByChecks(_ path: String) -> Bool {
         outlines.contains { outline in
             let pathInProject = outline.materials.path(path)

@@ -84,8 +84,8 @@ struct Classification: Sendable, Equatable {
     ) {
         for rule in matchingRules { addTouches(of: rule.classes, path: path, why: rule.why) }
         if Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) {
-            // The rules call this file harmless, but verdicts depend on it. A playbook or the runbook could read it, so
-            // it gets the classes of both: `ansible` and `recovery`.
+            // Editing this file makes earlier verdicts outdated, so it is not harmless. A playbook might read it (class
+            // `ansible`), and so might the runbook (class `recovery`).
             addTouches(
                 of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")
         }

@@ -31,7 +31,8 @@ enum QuotedPath {
 
     /// Reads the path from `a/PATH b/PATH` without quotes; nil if the text does not name the same path twice.
     private static func repeatedPlainPath(in text: Substring) -> String? {
-        // A path may contain spaces, so no character marks its end. But both paths have the same length.
+        // The text should be `a/PATH b/PATH`. PATH may contain spaces, so the text cannot be split at a space. But PATH
+        // appears twice, so its length can be computed from the length of the text.
         let bytes = Array(text.utf8)
         let length = (bytes.count - "a/ b/".utf8.count) / 2
         guard length > 0 else { return nil }

@@ -82,10 +82,12 @@ struct GateBuilder {
     private func materialsByProfile() throws -> [String: [Material: String]] {
         var byProfile: [String: [Material: String]] = [:]
         for profile in try project.profiles(at: head) {
-            // Some digests are computed from git's list of files, and others from the files' contents.
-            let fromObjectIDs = try project.materials(at: head, profile: profile)
+            // For some inputs, such as file modes, git's list of files is enough to compute a digest.
+            let fromFileList = try project.materials(at: head, profile: profile)
+            // For other inputs, such as the playbooks, the files must be read.
             let fromContents = try project.subjects(at: head, profile: profile)
-            var materials = fromObjectIDs.merging(fromContents) { _, digestOfContent in digestOfContent }
+            // Both tables may have a digest for drillctl itself. The second wins, as it records drillctl's version.
+            var materials = fromFileList.merging(fromContents) { _, replacement in replacement }
             let treeIDs = try applicable.clones[profile, default: [:]].mapValues { clone in
                 try clone.repository.treeID(at: clone.head)
             }

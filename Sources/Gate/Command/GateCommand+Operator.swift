@@ -77,7 +77,10 @@ extension GateCommand {
         try Data("\(decision)\n".utf8).write(to: folder.appending(path: "deliver"))
     }
 
-    /// Runs the script that sets up git's pre-push hook; `decision` is `accepted` or `refused`.
+    /// Runs the script that sets up git's pre-push hook, so that `git push` also sends the evidence.
+    ///
+    /// - Parameter decision: The gate's decision on the change: `accepted` or `refused`. If an accepted change is
+    ///   already pushed, the script also adds an empty commit, so that CI checks the change again.
     private static func setUpHook(in repository: Repository, decision: String) throws {
         do throws(Git.Failure) {
             try Git(in: repository.path).runOnTerminal(

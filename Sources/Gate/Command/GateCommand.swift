@@ -73,7 +73,10 @@ package struct GateCommand: ParsableCommand {
         }
     }
 
-    /// Decides on the change with this command's options; `isForRun` is true for `--run` and `--approve`.
+    /// Runs the gate with this command's options, and returns its decision together with the facts behind it.
+    ///
+    /// - Parameter isForRun: True for `--run` and `--approve`. The gate then needs a full git clone, and requires
+    ///   signed evidence if the project has a trusted key.
     func promotion(isForRun: Bool) throws -> Promotion {
         let isInCI = Settings.current.variables["CI"] == "true"
         let request = Promotion.Request(

@@ -22,9 +22,10 @@ struct Promotion {
         let decided: String?
         /// The extra change classes that `--class` requires.
         let asked: Set<ChangeClass>
-        /// Whether the user has given `--run` or `--approve`, which prepare the evidence for CI.
+        /// Whether the user has given `--run` (run the missing drills) or `--approve` (sign an approval).
         ///
-        /// The gate then applies the same rules as in CI. Unlike CI, it also reads the evidence in local folders.
+        /// CI must later accept what these options produce. So the gate then needs a full git clone, and requires
+        /// signed evidence if the project has a trusted key.
         var isForRun = false
     }
 

@@ -63,14 +63,16 @@ struct ProposedChange {
         }
         let isSameCommit = project.base == project.head
         var base = isSameCommit ? head : try project.repository.gateConfiguration(at: project.base)
-        // Each configuration also gets the other's profiles. An added file appears only in the new profiles, and a
-        // deleted file only in the old profiles.
+        // The gate asks whether any profile uses a changed file. Only the new profiles can use an added file, and only
+        // the old ones a deleted file. So each configuration must know both.
         base.profilesOfOtherRevision = Array(head.profiles.values)
         head.profilesOfOtherRevision = Array(base.profiles.values)
         return (base, head)
     }
 
-    /// Describes the approval that some changed files need; nil if `paths` is empty.
+    /// Creates the request that a person approve some changed files; nil if `paths` is empty.
+    ///
+    /// `outcome` lists the effects of the change that the person must approve too, such as lost data.
     func approval(of paths: [String], with outcome: [String] = []) throws -> Approval? {
         try Approval.describing(paths, with: outcome, in: lab.changed, clone: configurationOfHead.clone)
     }
@@ -79,7 +81,8 @@ struct ProposedChange {
     func approvalOfOutcome(in decision: Decision) throws -> Approval? {
         let outcome = decision.drills.flatMap(\.toApprove)
         guard !outcome.isEmpty else { return nil }
-        // The approval covers only the changed files that have a class. Docs have none, so editing them keeps it valid.
+        // An approval becomes invalid when one of its files is edited. So it includes only the files that have a change
+        // class, and an edit of the documentation needs no new approval.
         return try approval(of: decision.touches.map(\.path), with: outcome)
     }
 

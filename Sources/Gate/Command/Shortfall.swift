@@ -66,22 +66,26 @@ package struct Shortfall {
     }
 
     /// Lists the runs that one case still needs: its control, the case itself, both or neither.
+    ///
+    /// Despite its name, `drill` may also be a check that injects no fault, such as `drillctl apply`.
     private static func missingItems(
         for drillCase: RequiredDrill.Case, of drill: RequiredDrill, in promotion: Promotion
     ) -> [Item] {
-        let kind = kind(of: drill)
-        var missingKinds: [Item.Kind] = []
-        if drillCase.needs(anyOf: [.control, .signedControl]) { missingKinds.append(.control) }
-        if drillCase.needs(anyOf: [.drill, .signedDrill]) { missingKinds.append(kind) }
+        let kindOfCase = kind(of: drill)
+        var runsToMake: [Item.Kind] = []
+        if drillCase.needs(anyOf: [.control, .signedControl]) { runsToMake.append(.control) }
+        if drillCase.needs(anyOf: [.drill, .signedDrill]) { runsToMake.append(kindOfCase) }
 
-        // A check without a fault, such as `drillctl apply`, has a case name only if it runs with options.
-        let isCheckWithoutOptions = kind != .drill && drillCase.changeCase == .plain
-        let caseName = isCheckWithoutOptions ? "" : drillCase.name
+        // A case name tells the runs of one drill or check apart. A plain `drillctl apply` needs none, but a variant of
+        // it, such as `drillctl apply --after DRILL`, does.
+        let isVariantOfApply = drillCase.changeCase != .plain
+        let needsCaseName = kindOfCase == .drill || isVariantOfApply
+        let caseName = needsCaseName ? drillCase.name : ""
         let earlierRuns = runs(of: drillCase, in: drill, among: promotion.verdicts)
         let lastPassOrFailure = earlierRuns.last { $0.result != .unproven }
-        return missingKinds.map { missingKind in
+        return runsToMake.map { kindOfRun in
             Item(
-                kind: missingKind, profile: drill.profile, name: drill.drill, case: caseName,
+                kind: kindOfRun, profile: drill.profile, name: drill.drill, case: caseName,
                 changeCase: drillCase.changeCase, lastSeconds: lastPassOrFailure?.seconds,
                 needsLimits: earlierRuns.last?.cause == .memoryLimit)
         }
@@ -111,8 +115,9 @@ package struct Shortfall {
     /// Lists the gate's objections that drilling cannot fix, such as a missing approval.
     private static func decisionObstacles(in promotion: Promotion) -> [String] {
         var obstacles = promotion.decision.reasons
-        let damagedControls = messages(in: promotion.decision, withRemedy: .restoreControls)
-        for message in damagedControls + standInProblems(in: promotion) where !obstacles.contains(message) {
+        // If the saved evidence of the controls is damaged, the user must first restore its folder or move it away.
+        let damagedEvidence = messages(in: promotion.decision, withRemedy: .restoreControls)
+        for message in damagedEvidence + standInProblems(in: promotion) where !obstacles.contains(message) {
             obstacles.append(message)
         }
         if let digest = promotion.missingApproval?.digest { obstacles.append(NextSteps.approve(digest)) }
@@ -128,7 +133,8 @@ package struct Shortfall {
             promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
         }
         if !missingGrants.isEmpty { return missingGrants }
-        // No grant is missing. But a stand-in may still be unsuitable, for example if it cannot show the case's fault.
+        // The policy permits all the stand-ins that matter here. But the gate may still object to a single case,
+        // for example because its run could reach outside hosts that the policy does not permit.
         return messages(in: promotion.decision, withRemedy: .realComponentOrGrant)
     }
 
@@ -221,7 +227,7 @@ extension GateConfiguration {
         var messages: [String] = []
         let replacedComponents = components(of: profile).filter { $0.kind != .same }
         for replaced in replacedComponents {
-            // `parity.yml` lists the change classes for which this component matters. Other classes need no grant.
+            // A stand-in needs the policy's permission (a grant) only for the change classes that it affects.
             for changeClass in classes where replaced.changeClasses.contains(changeClass) {
                 let grants = policy.grants(
                     for: replaced.standIn, replacing: replaced.component, in: changeClass)
