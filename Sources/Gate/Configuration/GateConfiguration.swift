@@ -131,9 +131,9 @@ package struct GateConfiguration: Sendable {
     func judgesChanges(_ path: String) -> Bool {
         let pathInRepository = clone?.pathInClone(of: path) ?? path
         if pathInRepository.lies(in: Self.gateAndCIPaths) { return true }
-        // A file also counts if a manifest uses it in a test, for example as a probe's script.
+        // The remaining candidates are the files that define a profile's tests, such as its manifest and its probes.
         if let clone { return clone.isNamedByChecks(path) }
-        return profiles.values.contains { $0.isJudged(by: path) }
+        return profiles.values.contains { profile in profile.isJudged(by: path) }
     }
 
     /// Returns the profiles that a file belongs to; empty for a file that all profiles share, such as drillctl's sources.

@@ -8,7 +8,7 @@ import StrictYAML
 struct Policy: Sendable {
     /// A temporary permission to count verdicts from a lab that uses a stand-in or can reach outside hosts.
     struct Grant: Sendable {
-        /// The value of `component` in a grant that allows outside hosts instead of a stand-in.
+        /// The value of `component` that marks a permission for the lab to reach hosts outside the sandbox.
         static let downloads = "downloads"
 
         /// The component of production that the stand-in replaces.

@@ -60,7 +60,9 @@ struct ProfileOutline: Sendable {
             || Material.allCases.contains { $0.includes(path, profile: materials) }
     }
 
-    /// Whether a file defines what the profile's drills and checks test, as a probe's script does.
+    /// Whether the tests that judge this profile are defined in the file at `path`.
+    ///
+    /// For example, this is true for the manifest and for the script of a probe.
     func isJudged(by path: String) -> Bool { path.lies(in: judgingPaths) }
 }
 

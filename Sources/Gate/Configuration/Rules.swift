@@ -34,11 +34,10 @@ struct Rules: Sendable {
             paths = try fields.require("paths").strings()
             content = try fields["content"]?.string()
             readsWholeFile = try fields["wholeFile"]?.bool() ?? false
-            // The key `why` must be present, but its value may be empty. `require` throws for an empty value too, so it
-            // is called only to report a missing key.
+            // The key `why` must be present, but its value may be empty.
             let hasWhyKey = try node.entries().contains { $0.key == "why" }
-            let whyNode = hasWhyKey ? fields["why"] : try fields.require("why")
-            why = try whyNode?.string() ?? ""
+            guard hasWhyKey else { throw node.error("the key `why` is missing") }
+            why = try fields["why"]?.string() ?? ""
             try validate(node, contentNode: fields["content"], harmless: harmless)
         }
 

@@ -48,19 +48,29 @@ struct CaseJudge {
         return state(named: name, from: caseVerdicts, against: requirement)
     }
 
-    /// Judges one case of a check, such as `Apply` or `Parity`.
+    /// Judges one case of a check, such as `Apply` (the verdict of `drillctl apply`).
+    ///
+    /// - Parameters:
+    ///   - check: The name of the check.
+    ///   - changeCase: The way in which `Apply` must apply the change. Every other check has only the case `.plain`.
+    ///   - profile: The name of the lab's profile.
+    ///   - digests: The digests of the profile's files before the change (`base`) and after it (`head`).
+    ///   - classes: The change classes that require the check.
+    /// - Returns: The state of the case. If the gate accepts no verdict, the state's obstacles say why.
     func state(
         ofCheck check: String, as changeCase: ChangeCase, in profile: String, with digests: ProfileDigests,
         for classes: Set<ChangeClass>
     ) -> RequiredDrill.Case {
         let name = Self.displayName(of: changeCase, inCheck: check)
         let onAnyBase = verdicts(ofCheck: check, as: changeCase, in: profile)
+        // Drop the runs of `Apply` that started from another base. The runs of other checks are all kept.
         let onThisBase = onAnyBase.filter(digests.fitsBase)
         var result = RequiredDrill.Case(name: name, obstacles: [])
         if !onThisBase.isEmpty {
             let requirement = Requirement(profile: profile, materials: digests.head, classes: classes)
             result = state(named: name, from: onThisBase, against: requirement)
         } else if let newest = onAnyBase.last {
+            // A `.drill` obstacle asks the user for a new run, whether of a drill or of a check.
             result.obstacles = [.drill("run \(newest.run) applied a change to another base")]
         } else {
             result.obstacles = [.drill("there is no passed verdict: it was never run")]
@@ -72,11 +82,11 @@ struct CaseJudge {
     }
 
     /// Returns the name under which the gate prints one case of a check.
-    ///
-    /// Every check other than `Apply` tests that the lab is like production. The manual calls it a "fidelity gate".
     private static func displayName(of changeCase: ChangeCase, inCheck check: String) -> String {
         guard changeCase == .plain else { return changeCase.name }
-        return check == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
+        if check == Verdict.applySuite { return "the change, applied to the base's lab" }
+        // "Fidelity gate" is the manual's name for all other checks. They test whether the lab is like production.
+        return "the fidelity gate"
     }
 
     /// Returns all verdicts of one case of a check, the oldest first.
@@ -89,16 +99,17 @@ struct CaseJudge {
         }
     }
 
-    /// Returns the newest verdict that has these inputs and describes what the change does; nil if there is none.
+    /// Returns the newest verdict that reports the effects of a change; nil if there is none.
     ///
-    /// Verdicts are skipped if their run had uncommitted edits, or if they lack a required signature.
+    /// A verdict is skipped if its run used other inputs or had uncommitted edits, or if it lacks a required signature.
     private func newestReportOfChange(
-        among oldestFirst: [ProvenVerdict], withInputs inputs: [Material: String]
+        among oldestFirst: [ProvenVerdict], withInputs inputDigests: [Material: String]
     ) -> ProvenVerdict? {
         oldestFirst.last { verdict in
-            // The check `Plan`, which previews a change to DNS, also writes a `change` report.
-            let reportsChange = verdict.kind == .apply || verdict.change != nil
-            return reportsChange && verdict.materials == inputs
+            let isFromApply = verdict.kind == .apply
+            let hasListOfEffects = verdict.change != nil
+            let usedSameInputs = verdict.materials == inputDigests
+            return (isFromApply || hasListOfEffects) && usedSameInputs
                 && verdict.isReliable(requiringSignature: requiresSignature)
         }
     }
@@ -175,13 +186,13 @@ struct CaseJudge {
         return .drill("run \(verdict.run) was at commit \(commit), which is not in this change's history")
     }
 
-    /// Returns an obstacle if a verdict has not passed.
-    ///
-    /// There is one exception: a run of `Apply` in which no changed file could take effect in the lab. Another run would
-    /// end in the same way, so the gate asks for a person's approval instead.
+    /// Returns an obstacle if a verdict has not passed, unless a new run would be useless.
     private func badResult(of verdict: ProvenVerdict) -> Obstacle? {
+        if verdict.result == .passed { return nil }
+        // If no changed file could take effect in the lab, a new run of `Apply` would end in the same way. So return no
+        // obstacle here. `PromotionGate.addingApprovals` later asks a person to approve those files.
         let noFileTookEffect = verdict.cause == .notApplied
-        if verdict.result == .passed || noFileTookEffect { return nil }
+        if noFileTookEffect { return nil }
         let result = verdict.result == .failed ? "failed" : "is unproven"
         return .drill("run \(verdict.run) \(result): \(verdict.reason)")
     }
@@ -211,7 +222,8 @@ struct CaseJudge {
 
     /// Returns an obstacle if a run with the same inputs has failed after the given pass.
     ///
-    /// Such a failure overrides the pass, even if the failed run is unsigned or had uncommitted edits.
+    /// `pass` must be the newest verdict with these inputs that comes from a clean tree and is signed as required.
+    /// So any later failure is from a dirty tree or is unsigned. Such a failure still cancels the pass.
     private func laterFailure(than pass: ProvenVerdict, among newestFirst: [ProvenVerdict]) -> Obstacle? {
         let later = newestFirst.prefix { $0 != pass }
         let failure = later.first { $0.result == .failed && $0.materials == pass.materials }

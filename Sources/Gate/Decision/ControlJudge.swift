@@ -52,15 +52,15 @@ struct ControlJudge: Sendable {
 
     /// Picks the control (a run with an empty runbook section) by which the gate judges a case; nil for an empty list.
     ///
-    /// It is the newest control that either passed, or failed in a way that counts. If there is no such control, it is
-    /// simply the newest one.
+    /// The newest control with a clear result is picked. If no result is clear, the newest control is picked.
     private func decidingControl(among oldestFirst: [ProvenVerdict]) -> ProvenVerdict? {
-        let conclusive = oldestFirst.last { control in
-            let isValidFailure = flaw(of: control) == nil
-            // A pass without the runbook suggests that the lab recovers by itself. So even an unsigned pass decides.
-            return isValidFailure || control.result == .passed
+        let newestWithClearResult = oldestFirst.last { control in
+            // A control is meant to fail. A pass is always a clear result: the lab has recovered without the runbook.
+            if control.result == .passed { return true }
+            // A failure is a clear result only if the run has no flaw, such as a missing signature.
+            return control.result == .failed && flaw(of: control) == nil
         }
-        return conclusive ?? oldestFirst.last
+        return newestWithClearResult ?? oldestFirst.last
     }
 
     /// Explains why a control does not count; nil if it counts.

@@ -43,7 +43,8 @@ enum NextSteps {
     private static func commands(for decision: Decision, under configuration: GateConfiguration, base: String)
         -> [String]
     {
-        // List the controls first. A later drill records which controls exist, so the gate notices if one is deleted.
+        // List the controls before the drills. A run of drills saves the hash of the newest control's record, so that
+        // the gate can notice if that record is deleted later. This protects only the controls that have already run.
         var lines = decision.drills(needing: [.control, .signedControl]).map(controlCommand)
         let toRun = decision.drills(needing: [.drill, .signedDrill])
         for profile in Set(toRun.map(\.profile)).sorted() {
@@ -102,8 +103,9 @@ enum NextSteps {
             return needsBadNight ? command + " --bad-night" : command
         }
         var command = "make drill FILTER='\(names.joined(separator: "|"))'"
-        // Leave out `PROFILE=` only if `lab` is the only profile. Otherwise `drillctl use` may have chosen another one.
-        let isLabTheOnlyProfile = Set(configuration.standIns.keys) == ["lab"]
+        // Without `PROFILE=`, the command runs the profile that the user chose with `drillctl use`, or else `lab`.
+        // That could be the wrong profile, unless `lab` is the only one.
+        let isLabTheOnlyProfile = Set(configuration.profiles.keys) == ["lab"]
         if !isLabTheOnlyProfile { command += " PROFILE=\(profile)" }
         if needsBadNight { command += " BAD_NIGHT=1" }
         return command

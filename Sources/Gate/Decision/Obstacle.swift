@@ -6,7 +6,9 @@ struct Obstacle: Sendable, Hashable {
         case drill
         /// Drill the case again, and sign the evidence with a trusted key.
         case signedDrill
-        /// Drill in a lab that has the real component, or allow the stand-in or host under `grants` in the policy.
+        /// Use a lab that is closer to production, or add a permission to the list `grants` in the policy.
+        ///
+        /// A lab needs such a permission to use a stand-in, or to reach a host outside the sandbox.
         case realComponentOrGrant
         /// Run the control, which drills the case with an empty runbook section.
         case control
@@ -14,7 +16,7 @@ struct Obstacle: Sendable, Hashable {
         case signedControl
         /// Restore the damaged folder `evidence/mutations`, or move that folder away and run the controls again.
         case restoreControls
-        /// Have a person approve the results of `Apply`, such as lost data or files that were not applied.
+        /// Have a person approve what `drillctl apply` has found, for example that the change deletes a table.
         case approval
     }
 

@@ -132,10 +132,14 @@ struct PassJudge {
 
     /// Whether the policy's list `grants` allows the lab to reach a host outside the sandbox, for all these classes.
     private func isGranted(_ host: String, for classes: Set<ChangeClass>) -> Bool {
-        let grants = configuration.policy.grants.filter { $0.hosts.contains(host) && $0.isValid(at: now) }
-        let grantedClasses = grants.flatMap(\.classes)
-        // An empty `classes` is a subset of anything, so also check that the policy allows the host at all.
-        return !grantedClasses.isEmpty && classes.isSubset(of: grantedClasses)
+        let grantsForHost = configuration.policy.grants.filter { grant in
+            grant.hosts.contains(host) && grant.isValid(at: now)
+        }
+        // Each grant names the change classes for which the lab may reach the host.
+        let grantedClasses = grantsForHost.flatMap(\.classes)
+        // Without a grant, the lab must not reach the host, even if `classes` is empty.
+        if grantedClasses.isEmpty { return false }
+        return classes.isSubset(of: grantedClasses)
     }
 }
 

@@ -54,9 +54,11 @@ extension PromotionGate {
         return required
     }
 
-    /// Returns the earlier runs that applied a change to restored data (`apply --after`), and failed or lost data.
+    /// Returns the earlier runs of `apply --after` that failed, or in which the user declared a loss of data.
     ///
-    /// A run counts if it started from the same base as this change, even if it applied different edits. Those edits
+    /// `apply --after` applies a change to data that a drill has restored.
+    ///
+    /// The result includes all such runs on the same base as this change, even those with different edits. Those edits
     /// may be an earlier version of this change, with the same bug.
     private func harmfulRunsOnRestoredData(in profile: String) -> [ProvenVerdict] {
         guard let base = profiles[profile]?.base else { return [] }
@@ -65,11 +67,12 @@ extension PromotionGate {
             let usedRestoredData = verdict.changeCase.afterDrill != nil
             return isOnThisBase && usedRestoredData
         }
-        // Runs of a bad night matter only if the policy requires them.
+        // `apply --bad-night` adds two variants: the change is applied twice, or is taken back. Ignore these variants
+        // unless the policy requires them.
         if !configuration.policy.badNightOfApplyMustPass { runs.removeAll { $0.changeCase.variant != nil } }
         return runs.filter { verdict in
-            let allowedLosses = verdict.change?.mayDiffer ?? []
-            return verdict.result == .failed || !allowedLosses.isEmpty
+            let lossesDeclaredByUser = verdict.change?.mayDiffer ?? []
+            return verdict.result == .failed || !lossesDeclaredByUser.isEmpty
         }
     }
 
@@ -108,14 +111,15 @@ extension PromotionGate {
     private func unappliedFilesAndLeftoverJobs(of verdict: ProvenVerdict, in profile: String) -> (
         toApprove: [String], warnings: [String]
     ) {
-        let files = (verdict.change?.unappliedFiles ?? []).map { "\($0) could not be applied" }
+        // The lab has not tested a file that had no effect there, so a person must approve that file.
+        let untested = (verdict.change?.unappliedFiles ?? []).map { "\($0) could not be applied" }
         let jobs = leftoverJobs(after: verdict)
         let hasOldSchema = configuration.profiles[profile]?.version?.judgesChangesBySurvey == false
-        guard hasOldSchema else { return (toApprove: files + jobs, warnings: []) }
-        // A manifest with `schema: 3` or lower has milder rules. Leftover jobs are only warnings. The files need
-        // approval only if the entire change had no effect in the lab.
+        guard hasOldSchema else { return (toApprove: untested + jobs, warnings: []) }
+        // A manifest with `schema: 3` or lower has milder rules. A person must approve only if the lab has tested none
+        // of the changed files.
         let noFileTookEffect = verdict.cause == .notApplied
-        return (toApprove: noFileTookEffect ? files : [], warnings: jobs)
+        return (toApprove: noFileTookEffect ? untested : [], warnings: jobs)
     }
 
     /// Reports the scheduled jobs that still run after `Apply`, but that a newly built lab does not have.
@@ -149,8 +153,8 @@ extension PromotionGate {
 
     /// Returns hints that suggest the policy setting `realBackupsMustPass`.
     ///
-    /// A hint is given if the change touches data that a drill restores from a real backup of production, but the gate
-    /// does not require `Apply` on that restored data.
+    /// A drill can restore a real backup of production into the lab. With that setting, a change that touches the
+    /// restored data must also be tested on it. A hint is given for each such test that the gate does not yet require.
     func untriedRealBackups(in checks: [RequiredDrill]) -> [String] {
         var notes: [String] = []
         for check in checks {
@@ -185,16 +189,18 @@ extension PromotionGate {
         return drills
     }
 
-    /// Returns a reason to refuse the change for each changed file that nothing has tested.
+    /// Returns a reason to refuse the change for each changed file that is completely untested.
     ///
-    /// Such a file had no effect in the lab, and its class has no drill and no other check. An example is the zone file
-    /// of a DNS provider, if `Apply` is the only check for the class `dns`.
+    /// For example, the zone file of a DNS provider has no effect in the lab, so `drillctl apply` cannot test it. If no
+    /// drill and no other check covers the class `dns`, that file is untested.
     func untestedFiles(after checks: [RequiredDrill], touches: [Classification.Touch]) -> [String] {
         var reasons: [String] = []
         for check in checks {
-            let classes = classesCoveredOnly(by: check, among: checks)
-            let paths = unappliedPaths(of: check)
-            for touch in touches where classes.contains(touch.changeClass) && paths.contains(touch.path) {
+            let classesWithoutOtherTest = classesCoveredOnly(by: check, among: checks)
+            let pathsWithoutEffect = unappliedPaths(of: check)
+            for touch in touches where classesWithoutOtherTest.contains(touch.changeClass) {
+                guard pathsWithoutEffect.contains(touch.path) else { continue }
+                // "The gate Plan" in this message is a check that previews a change to DNS.
                 reasons.append(
                     "\(touch.path) did not take effect in the lab, and class \(touch.changeClass) has no drill in "
                         + "\(GateConfiguration.mapFile); for DNS at a provider, require the gate Plan (docs/plan.md)"
@@ -214,14 +220,14 @@ extension PromotionGate {
         return Set(check.classes).subtracting(coveredElsewhere)
     }
 
-    /// Returns the paths of the changed files that had no effect in the lab of a check.
-    ///
-    /// Each file is returned in two forms, such as `site.yml` and `drills/prod/site.yml`. The verdict may use the short
-    /// form, but the caller compares with git's diff, which uses the long form.
+    /// Returns the paths of the changed files that had no effect when this check applied the change to the lab.
     private func unappliedPaths(of check: RequiredDrill) -> [String] {
-        let files = check.countedVerdict?.change?.unappliedFiles ?? []
-        guard let materials = configuration.profiles[check.profile]?.materials else { return files }
-        return files + files.map { materials.path($0) }
+        let pathsInVerdict = check.countedVerdict?.change?.unappliedFiles ?? []
+        guard let profile = configuration.profiles[check.profile] else { return pathsInVerdict }
+        // The caller needs paths from the top of the repository, such as `drills/prod/site.yml`. A path in the verdict
+        // may start at the profile's folder instead, such as `site.yml`. So return both spellings.
+        let pathsFromTop = pathsInVerdict.map { profile.materials.path($0) }
+        return pathsInVerdict + pathsFromTop
     }
 }
 
@@ -231,14 +237,14 @@ extension RequiredDrill {
         profile == row.profile && drill == row.drill && section == row.section
     }
 
-    /// The accepted verdict of this check's first case, which for `Apply` is the ordinary run; nil if there is none.
+    /// The verdict that reports the change's effects, taken from the first case; nil if there is no usable one.
     ///
-    /// A verdict that only waits for a person's approval is returned too.
+    /// If a change is applied in several ways, the first case is the ordinary `drillctl apply`.
     fileprivate var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
 }
 
 extension RequiredDrill.Case {
-    /// The case's verdict of `Apply` or `Plan`, if the gate accepts it or it only waits for a person's approval.
+    /// The verdict that reports the change's effects; nil if the case has any obstacle other than a missing approval.
     fileprivate var countedVerdict: ProvenVerdict? {
         obstacles.allSatisfy { $0.remedy == .approval } ? applied : nil
     }

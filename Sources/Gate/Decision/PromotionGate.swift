@@ -135,9 +135,9 @@ struct PromotionGate: Sendable {
         return uncoveredProfiles.sorted().map { "class \(changeClass) of profile \($0) \(problem)" }
     }
 
-    /// Returns a reason to refuse the change for each stand-in that cannot test this class.
+    /// Returns reasons to refuse the change if a class can only be tested with a component that the lab lacks.
     ///
-    /// For example, the class `storage` needs the real Longhorn, and local volumes cannot test it.
+    /// For example, the class `storage` needs the real Longhorn, but the lab has only local volumes as a stand-in.
     private func missingComponents(for changeClass: ChangeClass, in classification: Classification)
         -> [String]
     {
@@ -145,7 +145,7 @@ struct PromotionGate: Sendable {
         for profile in classification.profiles(touching: changeClass).sorted() {
             let components = configuration.components(of: profile)
             for entry in components where entry.changeClasses.contains(changeClass) {
-                // In `parity.yml`, `cannotRepresent: ["*"]` says that no fault can be tested with a stand-in.
+                // `cannotRepresent` lists the faults for which this stand-in is not good enough. `*` means all faults.
                 let needsRealComponent = entry.cannotRepresent.contains("*")
                 guard needsRealComponent else { continue }
                 reasons.append(
@@ -173,17 +173,18 @@ struct PromotionGate: Sendable {
         return checks
     }
 
-    /// Whether a change class requires this check, such as `Apply` or `Plan`, in this profile.
+    /// Whether a profile must pass a check, such as `Apply`, because of a change class.
     private func isRequired(
         _ check: String, of profile: String, for changeClass: ChangeClass, in classification: Classification
     ) -> Bool {
         let listedChecks = configuration.policy.checks[profile]?[changeClass] ?? []
         guard listedChecks.contains(check) else { return false }
-        let profileOwnsChangedFile = classification.profiles(touching: changeClass).contains(profile)
-        if profileOwnsChangedFile { return true }
-        // The profile owns no changed file of this class, so `Apply` is not required.
-        // Another check, such as `Parity`, is required if the class concerns all profiles and no drill covers it.
+        let hasChangedFile = classification.profiles(touching: changeClass).contains(profile)
+        if hasChangedFile { return true }
+        // None of this profile's own files of this class has changed, so `Apply` would have nothing to apply.
         if check == Verdict.applySuite { return false }
+        // A change can still concern all profiles, for example if it edits a file that they share. The drills of the
+        // class test such a change. If the class has no drill, the check must take their place.
         let hasDrill = !rows(covering: changeClass).isEmpty
         return !hasDrill && concernsAllProfiles(changeClass, in: classification)
     }
@@ -234,7 +235,7 @@ struct PromotionGate: Sendable {
                 // The drill must pass in each changed profile that has it.
                 required += rowsOfChangedProfiles
             } else if classConcernsAllProfiles {
-                // The class concerns no particular profile, so the drill needs to pass in only one of them.
+                // For example, a file that all profiles share has changed. One profile is enough to test that file.
                 required += rowsOfBestProfile(among: rowsOfDrill, for: changeClass)
             }
         }

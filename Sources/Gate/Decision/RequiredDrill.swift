@@ -19,7 +19,7 @@ struct RequiredDrill: Sendable {
         var earlierFailures: String?
         /// The problems that the accepted run noticed, but that did not change its result.
         var warnings: [String] = []
-        /// How `Apply` runs in this case: in the ordinary way, on data that a drill has restored, or as a bad night.
+        /// The way in which `drillctl apply` tests the change in this case, for example by applying it twice.
         var changeCase = ChangeCase.plain
         /// The results that a person must approve before the verdict counts, such as a loss that `--may-differ` allowed.
         var toApprove: [String] = []

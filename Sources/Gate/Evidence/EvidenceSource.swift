@@ -63,14 +63,16 @@ struct EvidenceSource {
         EvidenceStore.standard(in: worktree, environment: [:])
     }
 
-    /// Copies each signed commit of the evidence branch into a temporary folder, unless its records are already known.
+    /// Copies evidence from the evidence branch in git into temporary folders, one folder for each signed commit.
+    ///
+    /// A commit is skipped if all its evidence is already in the local folders or in an earlier copy.
     private mutating func copyMissingEvidence(from branch: EvidenceBranch, trusting keys: Set<PublicKey>)
         throws
     {
         var knownHashes = Set(folders.flatMap(\.allRecordHashes))
-        // Each seal is the signed summary of one commit. Start with the commit that has the most records. It often
-        // includes the records of the other commits, which then need no copy.
-        let largestFirst = branch.seals(by: keys).sorted { $0.entries > $1.entries }
+        // A seal is the signed summary of one commit of the evidence branch. The largest commit often includes all the
+        // evidence of the smaller ones. So start with the largest, and the loop can often skip the others.
+        let largestFirst = branch.seals(by: keys).sorted { $0.recordCount > $1.recordCount }
         for seal in largestFirst {
             // `heads` are the commit's newest records. Each record has the hash of the one before it. So a folder that
             // has the newest records also has all the older ones.
@@ -86,7 +88,7 @@ struct EvidenceSource {
 
 extension EvidenceSeal {
     /// The number of evidence records in the commit that this seal describes.
-    fileprivate var entries: Int { heads.map(\.count).reduce(0, +) }
+    fileprivate var recordCount: Int { heads.map(\.count).reduce(0, +) }
 }
 
 extension EvidenceStore {

@@ -13,7 +13,9 @@ struct LabRepositories {
         /// The name of the base in messages, such as `origin/main`.
         let baseName: String
         let base: String
-        /// For the changed repository, HEAD with the base merged in; for any other repository, the base.
+        /// The commit that has this repository's files after the change.
+        ///
+        /// In the changed repository, it is HEAD merged with ``base``. In an unchanged repository, it equals ``base``.
         let head: String
 
         /// Whether a commit is in the history of ``head`` or of ``base``.
@@ -77,17 +79,19 @@ struct LabRepositories {
 
     /// Computes one digest for all files of a profile's lab: its own files, and those of the repositories that it copies.
     ///
-    /// The changed repository is read at the given commit, and every other repository at its base.
+    /// The changed repository is read at `commit`, and every other repository at its base branch.
     func digest(ofLab profile: String, at commit: String) throws -> String? {
         let projectCommit = isProjectChanged ? commit : project.base
-        // An error is ignored, because an old commit may name a repository that is no longer on this machine.
+        // An old commit may name a repository that is no longer on this machine. After such an error, the digest
+        // covers only the profile's own files.
         let clonesByName = try? clones(of: profile, at: projectCommit)
         let treeIDsOfClones = try clonesByName?.mapValues { clone in
             let isChanged = clone.repository.path == changed.repository.path
             return try clone.repository.treeID(at: isChanged ? commit : clone.base)
         }
-        let digestOfOwnFiles = try project.repository.subjects(at: projectCommit, profile: profile)[.plays]
-        return Digests.lab(plays: digestOfOwnFiles, clones: treeIDsOfClones)
+        let digestsOfInputs = try project.repository.subjects(at: projectCommit, profile: profile)
+        // `.plays` is the digest of the profile's own files. That entry always exists, so the result is never nil.
+        return Digests.lab(plays: digestsOfInputs[.plays], clones: treeIDsOfClones)
     }
 
     /// Finds the other repositories that each profile copies into its lab; `commit` is a commit of the project.
@@ -130,9 +134,10 @@ struct LabRepositories {
         }
     }
 
-    /// Opens a repository at its base; `relativePath` leads from `folder` to the repository.
+    /// Opens one of the git repositories from which the lab is built; `relativePath` leads from `folder` to it.
     ///
-    /// For the changed repository or one of its worktrees, this returns `changed`.
+    /// If that is the repository with the change, or one of its worktrees, the result is `changed`. Any other
+    /// repository is read at the newest commit of its default branch.
     private static func member(at relativePath: String, from folder: String, beside changed: Member) throws
         -> Member
     {

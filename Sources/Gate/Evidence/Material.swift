@@ -29,14 +29,15 @@ enum Material: String, CaseIterable {
     /// The code that runs the drills: drillctl's sources, or in a user's repository the version of drillctl.
     case harness
 
-    /// The same material as a `ProfileMaterials.Part`, which is a group of files that has one digest for a whole run.
+    /// The group of files from which this input's digest is computed, such as the files that build the machines' image.
     ///
-    /// Only ``modes``, ``image``, ``drill`` and ``harness`` are such groups. For the other materials, this is nil.
+    /// It is nil if `ProfileMaterials.Part` has no group with the name of this enum case.
     var part: ProfileMaterials.Part? { .init(rawValue: rawValue) }
 
-    /// Converts the keys of a table of digests from names to materials: `"image"` becomes ``image``.
+    /// Converts a dictionary of digests with `String` keys into a dictionary with ``Material`` keys.
     ///
-    /// Only the names `modes`, `image`, `drill` and `harness` are converted. Other entries are dropped.
+    /// A run saves one digest for each group of files (`ProfileMaterials.Part`), under the group's name. An entry with
+    /// any other key is dropped.
     static func digests(ofParts partDigests: [String: String]) -> [Material: String] {
         var digests: [Material: String] = [:]
         for material in allCases {
@@ -63,17 +64,23 @@ enum Material: String, CaseIterable {
         treeIDs.isEmpty ? nil : SourceDigest.of(treeIDs)
     }
 
-    /// Whether a file belongs to this material.
-    ///
-    /// The answer is always false for ``section`` and ``mapRow``, which are only parts of a file. It is also false for
-    /// ``runbookFiles`` and ``clones``, because only the manifest says which files those are.
+    /// Whether a file belongs to this input of a drill.
     func includes(_ path: String, profile: ProfileMaterials) -> Bool {
         switch self {
-        case .plays: profile.contains(path)
-        case .parity: path == "\(profile.folder)/parity.yml"
-        default:
-            // `part` is the material's group of files, such as the files from which the image is built.
-            if let part { profile.contains(path, in: part) } else { false }
+        case .plays:
+            // Despite its name, `plays` is not only the playbooks. It normally covers most of the profile's files.
+            return profile.contains(path)
+        case .parity:
+            return path == "\(profile.folder)/parity.yml"
+        case .modes, .image, .drill, .harness:
+            guard let fileGroup = part else { return false }
+            return profile.contains(path, in: fileGroup)
+        case .section, .mapRow:
+            // A runbook's section and a row of the map are only some lines of a file, and never a whole file.
+            return false
+        case .runbookFiles, .clones:
+            // Only the manifest says which files these are, and this function does not read the manifest.
+            return false
         }
     }
 

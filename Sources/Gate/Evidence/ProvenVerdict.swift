@@ -3,7 +3,7 @@ import Foundation
 
 /// A verdict with all the facts about its run that the gate needs for a decision.
 ///
-/// The default values describe an unproven verdict, which never counts.
+/// The default values are cautious: the gate never accepts a verdict that still has them.
 struct ProvenVerdict: Sendable, Equatable {
     /// The run's name.
     var run: String
@@ -30,9 +30,9 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultKind: String?
     /// Whether the fault was confirmed by a check that is independent of the code that injected it.
     var faultConfirmed = false
-    /// How many of the damaged items were allowed to stay different, such as `1 of 6`; nil if there are none.
+    /// How many of the items that the fault damaged were excused from being restored, as a text such as `1 of 6`.
     ///
-    /// A case allows that by listing the items under `mayDiffer` in the manifest.
+    /// The user declares such items under `mayDiffer` in the manifest. The value is nil if no item was excused.
     var declared: String?
     /// The effects of an applied change.
     var change: Verdict.ChangeReport?
@@ -61,7 +61,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var substitutions: [Substitution] = []
     /// The hosts outside the sandbox that the lab could reach.
     var reachableHosts: [String] = []
-    /// The components that the run found to be different from what `parity.yml` says.
+    /// The software in the lab, such as Vault, whose version is not the one declared in the profile's `parity.yml`.
     var drift: [String] = []
     /// The reason why the lab's isolation is not proven; nil if it is proven.
     var isolationProblem: String? = "isolation was not proven"

@@ -14,20 +14,23 @@ extension Repository {
         return Material.digests(ofParts: partDigests)
     }
 
-    /// Computes the digests of the playbooks, of `parity.yml` and of the runbook's files, in the same way as a drill does.
+    /// Computes those digests of a drill's inputs that need the contents of files, such as the playbooks.
     ///
-    /// For a user's repository, it adds the digest of drillctl's version as ``Material/harness``.
+    /// A verdict's record calls such digests its "subjects". They are computed here in the same way as during a drill.
     func subjects(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let profile = self.profile(name, at: commit)
-        var subjects: [Material: String] = [:]
-        subjects[.plays] = try digestOfPlays(of: profile, at: commit)
+        var inputDigests: [Material: String] = [:]
+        inputDigests[.plays] = try digestOfPlays(of: profile, at: commit)
         let parity = try contents("\(profile.folder)/parity.yml", at: commit)
-        subjects[.parity] = parity.map { SourceDigest.of(content: $0) } ?? "none"
-        if profile.isUsers { subjects[.harness] = PackageVersion.digest }
+        inputDigests[.parity] = parity.map { SourceDigest.of(content: $0) } ?? "none"
+        // `.harness` identifies drillctl itself. In drillctl's own repository, that digest comes from its source files.
+        // A user's repository lacks those files, so use drillctl's version number.
+        if profile.isUsers { inputDigests[.harness] = PackageVersion.digest }
+        // `runbook.files` lists the scripts and other files that the runbook's steps may use.
         if let runbook = try? runbookSettings(of: name, at: commit), !runbook.files.isEmpty {
-            subjects[.runbookFiles] = try digestOfFiles(of: runbook, in: profile, at: commit)
+            inputDigests[.runbookFiles] = try digestOfFiles(of: runbook, in: profile, at: commit)
         }
-        return subjects
+        return inputDigests
     }
 
     /// Computes one digest of the playbooks and of the other files that all verdicts of a profile depend on.
@@ -37,9 +40,11 @@ extension Repository {
         let labFiles = try LabFiles(of: profile, inProject: paths, links: links(at: commit)) { path in
             try? text(path, at: commit)
         }
-        let pathsUsedByLab = Set(labFiles.binding().map(profile.path))
+        // `binding()` lists the files that the verdicts depend on. It also finds files that `profile.contains` leaves
+        // out, such as a Markdown file that a playbook reads.
+        let dependencies = Set(labFiles.binding().map(profile.path))
         let digestsByPath = try digests(at: commit) { path in
-            pathsUsedByLab.contains(path) || profile.contains(path)
+            dependencies.contains(path) || profile.contains(path)
         }
         return profile.digest(of: digestsByPath)
     }

@@ -17,7 +17,8 @@ struct Trails {
                 cases = trail.cases
                 problems = trail.problems.map(\.description)
             } catch let error as EvidenceError where error.code == .noTrail {
-                // An empty folder is normal. It is an error only if the caller expects the record `head` in it.
+                // An empty folder is normal. But `head` is the saved hash of a record that was here earlier.
+                // If the caller has such a hash, the evidence has been lost.
                 if head != nil { problems = [Trails.noEvidence] }
             } catch {
                 throw GateError("the evidence cannot be read: \(error)")
@@ -63,28 +64,31 @@ struct Trails {
     /// The cases of drills and checks, the oldest first.
     var cases: [TrailCase] { Self.merged(trails.map(\.cases)).filter { $0.entry.shelf == .verdicts } }
 
-    /// Returns the controls (cases with an empty section), the oldest first, and the errors from verifying them.
+    /// Returns the controls (cases with an empty section), the oldest first, and any errors in their records.
     func controls() throws(GateError) -> (cases: [TrailCase], problems: [String]) {
-        var chains: [[TrailCase]] = []
+        var controlsOfEachFolder: [[TrailCase]] = []
         var problems: [String] = []
-        var damageTimes: [Timestamp] = []
-        for (store, cases) in trails {
-            // A run of drills records the hash of the newest control (`mutationsHead`). If that control was deleted
-            // later, verifying the controls' folder (`mutations`) reports an error.
+        var cutoffTimes: [Timestamp] = []
+        for (folder, cases) in trails {
+            let controlsFolder = folder.mutations
             let newestRun = newestTrustedRun(among: cases)
-            let trail = try Trail(store.mutations, trusting: keys, against: newestRun?.mutationsHead)
-            let isFromBranch = source.isCopy(store)
-            if trail.problems.isEmpty {
-                chains.append(trail.cases)
-            } else if isFromBranch, let newestRun {
-                // The damaged records are in git history, where nobody can fix them. An error would block the gate
-                // forever. So report none, but ignore all controls that are older than this run.
-                damageTimes.append(newestRun.started)
+            // Each run of drills saves the hash of the newest record in the controls' folder. Verify that this record
+            // still exists, so that nobody can delete it unnoticed.
+            let expectedRecord = newestRun?.mutationsHead
+            let verified = try Trail(controlsFolder, trusting: keys, against: expectedRecord)
+            let isFromGitHistory = source.isCopy(folder)
+            if verified.problems.isEmpty {
+                controlsOfEachFolder.append(verified.cases)
+            } else if isFromGitHistory, let newestRun {
+                // Records of controls are corrupt or missing in a git commit. Nobody can repair a commit, so an error
+                // would block the gate forever. But a lost record may have contradicted another control. So instead
+                // of reporting an error, accept only the controls that started after this commit's newest run.
+                cutoffTimes.append(newestRun.started)
             } else {
-                problems += trail.problems.map { source.messagePrefix(for: store) + $0 }
+                problems += verified.problems.map { source.messagePrefix(for: folder) + $0 }
             }
         }
-        return (Self.controls(in: chains, startedAfter: damageTimes.max()), problems)
+        return (Self.controls(in: controlsOfEachFolder, startedAfter: cutoffTimes.max()), problems)
     }
 
     /// Returns the run of the newest case that a trusted key has signed.
@@ -96,13 +100,11 @@ struct Trails {
 
     /// Picks the controls (cases with an empty section) from the cases of several evidence folders, the oldest first.
     ///
-    /// - Parameter lastDamage: The time up to which the records of controls may be damaged; nil if none are damaged.
-    ///   Only controls that started later are returned.
-    private static func controls(in chains: [[TrailCase]], startedAfter lastDamage: Timestamp?) -> [TrailCase]
-    {
+    /// - Parameter cutoff: Only the controls that started after this time are returned. Pass nil to get all controls.
+    private static func controls(in chains: [[TrailCase]], startedAfter cutoff: Timestamp?) -> [TrailCase] {
         let controls = merged(chains).filter { $0.verdict.mutation == Verdict.emptySection }
-        guard let lastDamage else { return controls }
-        return controls.filter { lastDamage < $0.verdict.started }
+        guard let cutoff else { return controls }
+        return controls.filter { cutoff < $0.verdict.started }
     }
 
     /// Merges the cases of several evidence folders into one list without duplicates, the oldest first.

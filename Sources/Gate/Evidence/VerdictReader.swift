@@ -35,7 +35,7 @@ struct VerdictReader {
 
     /// Collects the digests of the inputs that a case's run used; nil if they are neither recorded nor available from git.
     ///
-    /// - Parameter proven: The same case as a verdict, which supplies its commit, its profile and its clones.
+    /// - Parameter proven: The verdict that the caller has already read from `trailCase`.
     private mutating func materials(
         of trailCase: TrailCase, readAs proven: ProvenVerdict
     ) -> [Material: String]? {
@@ -51,19 +51,20 @@ struct VerdictReader {
         return materials
     }
 
-    /// Adds the digests that are stored with a single case, and not with its whole run.
-    private func addDigests(storedWith trailCase: TrailCase, to materials: inout [Material: String]) {
-        for material in Material.allCases {
-            guard let subject = material.subject else { continue }
-            materials[material] = trailCase.statement.digest(of: subject)
+    /// Adds the digests of a drill's inputs that are saved in the record of a single case, and not with its whole run.
+    private func addDigests(storedWith trailCase: TrailCase, to inputDigests: inout [Material: String]) {
+        let record = trailCase.statement
+        for input in Material.allCases {
+            guard let keyInRecord = input.subject else { continue }
+            inputDigests[input] = record.digest(of: keyInRecord)
         }
         // CRLF line endings change a section's digest. Use the digest of the section as git stores it.
-        if let section = materials[.section], let digestInGit = sectionDigestsByCRLFDigest[section] {
-            materials[.section] = digestInGit
+        if let section = inputDigests[.section], let digestInGit = sectionDigestsByCRLFDigest[section] {
+            inputDigests[.section] = digestInGit
         }
-        // `harness` identifies the drillctl that ran the case, normally by its source files. A user's repository does
-        // not contain those files. In that case, use the digest of the program, which the verdict has recorded.
-        if materials[.harness] == nil { materials[.harness] = trailCase.statement.digest(of: .harness) }
+        // `.harness` identifies the drillctl that ran the case. The caller has set it only if the repository contains
+        // drillctl's sources. Otherwise take the digest of drillctl's version from the case's record.
+        if inputDigests[.harness] == nil { inputDigests[.harness] = record.digest(of: .harness) }
     }
 
     /// Computes the digests of a profile's inputs from git; nil if the commit is not in the project's history.
@@ -113,8 +114,8 @@ struct VerdictReader {
         proven.faultKind = verdict.fault?.kind
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
         proven.change = verdict.change
-        // `declared` counts the damaged items that a drill did not have to restore. A verdict with a `change` report
-        // needs no count, because the report lists the allowed losses.
+        // A manifest can declare that a drill need not restore some damaged items. `declaredShare` says how many, as a
+        // text such as `1 of 6`. It is copied only for drills, because the report of a change has its own list.
         if verdict.change == nil { proven.declared = verdict.survey?.declaredShare }
         proven.finished = verdict.finished?.date
         proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)
