@@ -189,7 +189,7 @@ public final class MutationRun: Sendable {
             guard let outcome = try await reasonToKeep(exemption, in: trial) else { continue }
             result.finding = outcome.finding
             result.reason = outcome.reason
-            // After the finding `unproven`, go on, because a later trial may still show a need.
+            // One case that needs the setting is enough, so the remaining cases are not run.
             if outcome.finding == .needed { break }
         }
         let skippedRunCount = remainingTrials.count
@@ -217,17 +217,18 @@ public final class MutationRun: Sendable {
         return nil
     }
 
-    /// Explains why two runs leave it open whether a case needs a setting such as `skipRestart`.
+    /// Explains why two runs of a case, with and without a setting, were inconclusive.
     ///
-    /// The caller has already found that the runs do not prove a need.
+    /// Call it only after ``Exemption/need(in:asWritten:)`` has returned nil.
     ///
     /// - Parameters:
+    ///   - exemption: The setting, such as `skipRestart`.
     ///   - without: The verdict without the setting.
     ///   - asWritten: The verdict with the setting.
-    /// - Returns: Nil if the runs show that the case does not need the setting.
+    /// - Returns: Nil if the runs were conclusive, and the setting can be removed.
     private static func whyUnproven(_ exemption: Exemption, without: Verdict, asWritten: Verdict) -> String? {
         if without.result == .passed { return nil }
-        // The case passes only with the setting, and yet no need was proved. So the other run was `unproven`.
+        // Here `without` is unproven, and its reason says why.
         if asWritten.result == .passed { return without.reason }
         // A `mayDiffer` entry is tried in every bad-night variant, even in one that fails with the entry in place. Such
         // a variant is no reason to keep the entry, so report nothing.

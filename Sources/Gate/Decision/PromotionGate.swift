@@ -183,8 +183,8 @@ struct PromotionGate: Sendable {
         if hasChangedFile { return true }
         // None of this profile's own files of this class has changed, so `Apply` would have nothing to apply.
         if check == Verdict.applySuite { return false }
-        // A change can still concern all profiles, for example if it edits a file that they share. The drills of the
-        // class test such a change. If the class has no drill, the check must take their place.
+        // An edit of a file that all profiles share is normally tested by drills. If its class has no drill, `check`
+        // (for example `Plan`) is required instead.
         let hasDrill = !rows(covering: changeClass).isEmpty
         return !hasDrill && concernsAllProfiles(changeClass, in: classification)
     }
