@@ -8,7 +8,7 @@ import Testing
 @Suite struct MaterialTests {
     /// The rooms whose code can affect a verdict.
     private static let counting = [
-        "Boundary", "CCMark", "CCurl", "CPQ", "DrillKit", "DrillTesting", "Evidence", "Ledger",
+        "Boundary", "CCMark", "CCurl", "CPQ", "DrillKit", "DrillTesting", "EmbedPython", "Evidence", "Ledger",
         "Machines", "Operator", "ProjectSetup", "Runbooks", "keyless", "ledger-client", "StrictYAML",
         "DrillManifest",
         "QEMUProvider", "ContainerProvider", "DrillEngine", "DrillComponents", "DrillRunner", "Surveys",
