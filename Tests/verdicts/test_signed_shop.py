@@ -1,4 +1,4 @@
-"""The shop as five releases wrote it, each with an evidence branch: it verifies, and passes again."""
+"""The shop as six releases wrote it, each with an evidence branch: it verifies, and passes again."""
 
 import os
 import re
@@ -9,9 +9,9 @@ import pytest
 
 RELEASED = Path(__file__).parent.parent / "released"
 #: Verdicts count for 40 days, so the gate is asked on the day after the newest of these.
-NEXT_DAY = "2027-01-03"
+NEXT_DAY = "2027-01-04"
 
-pytestmark = [pytest.mark.lab(minutes=5), pytest.mark.usefixtures("release")]
+pytestmark = [pytest.mark.lab(minutes=7), pytest.mark.usefixtures("release")]
 
 
 @pytest.fixture(params=sorted(bundle.name for bundle in RELEASED.glob("*.bundle")))
@@ -50,7 +50,7 @@ def test_its_bad_night_is_reported_and_passes_again(shell):
     assert "3 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" run RedisIsDown --bad-night')
 
 
-@pytest.mark.parametrize("shell", ["baseline-shop.bundle", "quiet-shop.bundle"], indirect=True)
+@pytest.mark.parametrize("shell", ["baseline-shop.bundle", "quiet-shop.bundle", "effects-shop.bundle"], indirect=True)
 def test_its_failure_is_reported_and_its_other_drills_pass_again(shell):
     run = shell("""grep -lE '"cause" ?: ?"section"' evidence/*/RedisIsDown/*/verdict.json""").split("/")[1]
     assert "redis-cache.service" in shell(f'"$DRILLCTL" report --run {run} --out ../report.html; cat ../report.html')
@@ -58,9 +58,18 @@ def test_its_failure_is_reported_and_its_other_drills_pass_again(shell):
     assert shell("git status --porcelain") == ""
 
 
-@pytest.mark.parametrize("shell", ["quiet-shop.bundle"], indirect=True)
+@pytest.mark.parametrize("shell", ["quiet-shop.bundle", "effects-shop.bundle"], indirect=True)
 def test_its_harmless_change_still_passes(shell):
     assert "1 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" apply --base origin/main')
+
+
+@pytest.mark.parametrize("shell", ["effects-shop.bundle"], indirect=True)
+def test_its_effects_are_reported_and_its_kept_record_gets_the_same_verdict(shell):
+    run = shell("ls -d evidence/*/Apply").split("/")[1]
+    report = shell(f'"$DRILLCTL" report --run {run} --out ../report.html; cat ../report.html')
+    assert "/etc/redis/redis.conf" in report
+    said = shell(f'zcat "{RELEASED}/kept-record.json.gz" >../record.json; ! "$DRILLCTL" recheck ../record.json')
+    assert "failed: RedisIsDown / killed: RECOVERY.md:8: exit status 5" in said
 
 
 def test_it_still_passes_and_its_trail_goes_on(shell):
