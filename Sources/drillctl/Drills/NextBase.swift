@@ -26,6 +26,8 @@ actor NextBase {
         guard (try? await environment.builder(reportingTo: silent).hasCheckpoint()) == false else { return }
         start()
         guard let process else { return }
+        // Wait until it has its copy. Otherwise an edit right after this command would get into the copy.
+        for await _ in process.lines { break }
         environment.say(
             "process \(process.pid) builds the lab with this change, as the base of your next one")
     }
@@ -40,11 +42,13 @@ actor NextBase {
     /// The work of the other process.
     static func build(_ environment: DrillEnvironment) async throws {
         guard let profile = environment.manifestProfile else { return }
+        let copy = try await ScratchProject(copying: environment.checkout)
+        defer { copy.remove() }
+        // `leave()` waits for this line.
+        answer("the project is copied")
         // The lab that is being judged comes first. A session has a priority of its own on a kernel with autogroups.
         setpriority(__priority_which_t(PRIO_PGRP.rawValue), 0, 10)
         try? "10".write(toFile: "/proc/self/autogroup", atomically: false, encoding: .utf8)
-        let copy = try await ScratchProject(copying: environment.checkout)
-        defer { copy.remove() }
         let place = environment.checkout.relativePath(of: profile.folder)
         let later = try DrillEnvironment(
             checkout: copy.checkout, profile: profile.counterpart(in: copy.checkout, at: place),
