@@ -13,7 +13,8 @@ literal() {
 # folder NAME: prints the type for one folder.
 folder() {
     local file name entries=()
-    echo "package enum ${1^} {"
+    # The bash of macOS is too old for ${1^}.
+    echo "package enum $(tr '[:lower:]' '[:upper:]' <<<"${1:0:1}")${1:1} {"
     for file in "$1"/*.py "$1"/*.toml; do
         name=$(basename "$file" .py)
         printf 'package static let `%s` = ' "${name/./_}"
