@@ -78,6 +78,20 @@ import Testing
         #expect(answer.missing.map(\.name) == ["full"])
     }
 
+    @Test func `a declared loss can be approved if only an asked class needs the plan`() async throws {
+        let site = place.site
+        try site.commit([".gate/policy.yml": "maxAgeDays: 35\nchecks: {cluster: {dns: [Plan]}}\n"])
+        try site.git("tag", "--force", "base")
+        try place.edit("README.md")
+        try place.plan(declaring: "record MX example.org")
+        let refused = try await site.gate("--class", "dns")
+        #expect(refused.exit == 1 && refused.out.contains("a person has to approve this"), "\(refused)")
+        let digest = try String(#require(refused.out.firstMatch(of: #/--decided ([0-9a-f]{64})/#)?.1))
+        #expect(try await site.gate("--class", "dns", "--decided", digest).exit == 0)
+        try place.edit("README.md")
+        #expect(try await site.gate("--class", "dns", "--decided", digest).exit == 1)
+    }
+
     @Test func `a hook that is made executable outdates the verdicts`() async throws {
         try place.drill("cluster")
         try FileManager.default.setAttributes(

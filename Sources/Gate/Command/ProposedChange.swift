@@ -83,7 +83,10 @@ struct ProposedChange {
         guard !outcome.isEmpty else { return nil }
         // An approval becomes invalid when one of its files is edited. So it includes only the files that have a change
         // class, and an edit of the documentation needs no new approval.
-        return try approval(of: decision.touches.map(\.path), with: outcome)
+        let filesWithClass = decision.touches.map(\.path)
+        // With `--class`, a check can be required although no file has a class. Then all changed files are approved.
+        let files = filesWithClass.isEmpty ? diff.files.map(\.path) : filesWithClass
+        return try approval(of: files, with: outcome)
     }
 
     /// Whether a person has given an approval, either with `--decided` or on the evidence branch.

@@ -43,11 +43,7 @@ struct TwoProfileSite {
 
     /// Stores passed verdicts for a profile as it is checked out, with the digests that the engine records.
     func drill(_ profile: String, skipping: String? = nil, mutation: String? = nil) throws {
-        var record = RunRecord()
-        (record.shelf, record.profile) = (.verdicts, profile)
-        record.boundary = [.init(check: "connect", ok: true, seen: "unreachable", seconds: 0)]
-        record.digests = try ProfileMaterials.digests(ofProfile: "Fixtures/\(profile)", in: site.repository)
-        let store = EvidenceStore(root: URL(filePath: "\(site.program.scratch)/evidence"))
+        let record = try record(of: profile)
         let run = try store.openRun(record, signedBy: nil)
         let runbook = try runbook(of: profile)
         for row in try RecoveryMap(text: Self.map, name: "M").rows(profile: profile) {
@@ -71,6 +67,33 @@ struct TwoProfileSite {
                 try one.finish(verdict)
             }
         }
+    }
+
+    /// Stores a passed verdict of `Plan` for profile `cluster`, in which one loss was declared.
+    func plan(declaring loss: String) throws {
+        let record = try record(of: "cluster")
+        var verdict = Verdict(drill: "Plan", case: "the plan")
+        verdict.kind = .gate
+        verdict.sandbox = .init(of: record)
+        verdict.commit = try site.git("rev-parse", "HEAD")
+        verdict.dirty = false
+        verdict.result = .passed
+        verdict.checks = [.init(name: "plan", holds: true, seen: "1 to update")]
+        verdict.change = Verdict.ChangeReport()
+        verdict.change?.mayDiffer = [loss]
+        try store.openRun(record, signedBy: nil).beginCase(verdict, redactor: .none).finish(verdict)
+    }
+
+    private var store: EvidenceStore {
+        EvidenceStore(root: URL(filePath: "\(site.program.scratch)/evidence"))
+    }
+
+    private func record(of profile: String) throws -> RunRecord {
+        var record = RunRecord()
+        (record.shelf, record.profile) = (.verdicts, profile)
+        record.boundary = [.init(check: "connect", ok: true, seen: "unreachable", seconds: 0)]
+        record.digests = try ProfileMaterials.digests(ofProfile: "Fixtures/\(profile)", in: site.repository)
+        return record
     }
 
     private func runbook(of profile: String) throws -> Runbook {
