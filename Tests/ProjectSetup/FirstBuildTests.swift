@@ -65,7 +65,7 @@ struct FirstBuildTests {
         try repository.editManifest("debian: trixie", to: "debian: bookworm")
         let check = try await repository.check()
         #expect(check.problems.first?.contains("it expects trixie, but `image.debian` is bookworm") == true)
-        #expect(check.notes.contains { $0.hasSuffix("lacks: tool12") })
+        #expect(try await repository.profile().offeredPackages(cache: .standard()).contains("tool12"))
     }
 
     @Test func theRegistriesOfImagesAreListedOrNamed() async throws {
