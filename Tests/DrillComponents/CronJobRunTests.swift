@@ -15,6 +15,28 @@ struct CronJobRunTests {
         #expect(ended.exit == 78 && ended.errorText == "it is suspended\n")
     }
 
+    @Test func `an event that keeps its own pod from starting ends the wait, and is quoted`() async throws {
+        let kubectl = """
+            kubectl() {
+                case $* in
+                    *create*) echo job.batch/drill-1 ;;
+                    *events*)
+                        echo 'drill-12-abcde Failed: Error: secret "other" not found'
+                        echo 'drill-1-abcde FailedMount: failed to sync secret cache: timed out'
+                        echo "drill-1-abcde Failed: Error: couldn't find key word in Secret tools/login" ;;
+                esac
+            }
+
+            """
+        let ended = try await HostCommand.run(
+            ["bash", "-euo", "pipefail", "-c", kubectl + CronJobRun("tools/backup").script],
+            deadline: .seconds(100))
+        #expect(ended.exit == 1)
+        #expect(
+            ended.errorText
+                == "its job cannot start: Failed: Error: couldn't find key word in Secret tools/login\n")
+    }
+
     @Test(arguments: [("SuccessCriteriaMet Complete", true), ("FailureTarget Failed", false)])
     func `only the job's own end counts, and not that of its first pod`(conditions: String, succeeds: Bool)
         async throws

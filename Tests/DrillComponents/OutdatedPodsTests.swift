@@ -32,6 +32,25 @@ struct OutdatedPodsTests {
         #expect(try await lines(container: "2", mode: "new") == [])
     }
 
+    @Test func `a Secret counts also if an operator has written it`() async throws {
+        let pods = """
+            [{"metadata": {"name": "shop-1", "namespace": "shop"}, "spec": {"volumes": [{"secret": {"secretName": "mail"}}]},
+              "status": {"phase": "Running", "containerStatuses": [{"containerID": "1"}]}}]
+            """
+        func lines(password: String) async throws -> [String] {
+            let secrets = """
+                [{"metadata": {"name": "mail", "namespace": "shop", "ownerReferences": [{"kind": "VaultStaticSecret"}]},
+                  "data": {"password": "\(password)"}}]
+                """
+            return try await outdated.find(among: decoded(pods), using: ["Secret": decoded(secrets)])
+        }
+        #expect(try await lines(password: "old") == [])
+        #expect(
+            try await lines(password: "new") == [
+                "pod shop/shop-1 has started with the old Secret mail; restart it to try your edit"
+            ])
+    }
+
     @Test func `volumes and variables are followed`() throws {
         let references: SettingsReferences = try decoded(
             """

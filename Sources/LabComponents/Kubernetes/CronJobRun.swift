@@ -18,6 +18,12 @@ package struct CronJobRun: Action, Component {
     package var summary: String { "the CronJob \(cronJob)" }
     package var target: String { "the lab" }
 
+    /// The events after which a pod never starts: it names what does not exist, or is refused.
+    private static let obstacles = [
+        "not found", "couldn't find key", "references non-existent", "violates PodSecurity", " is invalid: ",
+        "must specify ", "runAsNonRoot", "InvalidImageName",
+    ]
+
     /// The job is removed afterwards, since its pod would keep its claims from being deleted.
     package var script: String {
         #"""
@@ -26,10 +32,22 @@ package struct CronJobRun: Action, Component {
         [ "$suspended" != true ] || { echo "it is suspended" >&2; exit \#(JobNeverRuns.status); }
         job=$(k create job "drill-$RANDOM$RANDOM" --from=cronjob/\#(cronJob.name) --output=name)
         trap 'k delete "$job" --wait=false >/dev/null' EXIT
+        # The warnings about the job and its pods.
+        warnings() {
+            k get events --field-selector=type=Warning \
+                --output='jsonpath={range .items[*]}{.involvedObject.name} {.reason}: {.message}{"\n"}{end}' |
+                sed -nE "s/^${job#*/}(-[^ ]+)? //p"
+        }
         # A pod that fails is not the end: the job may try again.
         until ended=$(k get "$job" --output='jsonpath={.status.conditions[?(@.status=="True")].type}')
             [[ " $ended " =~ \ (Complete|Failed)\  ]]; do
-            [ "$SECONDS" -lt \#(timeout.components.seconds) ] || { echo "its job has not ended after $SECONDS s" >&2; exit 1; }
+            seen=$([ "$SECONDS" -lt 2 ] || warnings || true)
+            if obstacle=$(grep -m 1 -E "^Failed[A-Za-z]*: .*(\#(Self.obstacles.joined(separator: "|")))" <<<"$seen"); then
+                echo "its job cannot start: $obstacle" >&2; exit 1
+            fi
+            if [ "$SECONDS" -ge \#(timeout.components.seconds) ]; then
+                echo "its job has not ended after $SECONDS s${seen:+: ${seen##*$'\n'}}" >&2; exit 1
+            fi
             sleep 0.5
         done
         [[ $ended != *Failed* ]] || { echo "its job has failed: $(k logs "$job" --all-containers --tail=1 2>&1)" >&2; exit 1; }

@@ -56,12 +56,14 @@ package actor OutdatedPods {
         return lines
     }
 
-    /// An object with an owner is written by a controller, and not by an edit.
+    /// A ConfigMap with an owner is a controller's own, but an edit reaches a Secret through its owner.
     private static func hashes(of settings: [String: [Settings]], in namespace: String?) -> [String: Int] {
         var hashes: [String: Int] = [:]
         for (kind, objects) in settings {
             for object in objects
-            where object.metadata.namespace == namespace && object.metadata.ownerReferences == nil {
+            where object.metadata.namespace == namespace
+                && (kind == "Secret" || object.metadata.ownerReferences == nil)
+            {
                 hashes["\(kind) \(object.metadata.name)"] = [object.data, object.binaryData].hashValue
             }
         }

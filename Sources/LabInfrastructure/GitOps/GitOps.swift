@@ -16,16 +16,30 @@ package struct GitOps: Sendable {
         let problems: [String]
         /// Whether they are errors, and not only a rollout that takes its time.
         let hasFailed: Bool
+        /// Whether no wait can help any more, as an event of Kubernetes may show.
+        let isCertain: Bool
         /// What was or would be pruned, and pages that their app does not know.
         package let notes: [String]
         /// The hosts of the Ingresses.
         let hosts: [String]
     }
 
+    /// Why a rollout is followed, which decides what is checked beside the Applications and their pages.
+    package enum Purpose: String, Sendable {
+        /// A lab is brought up.
+        case start
+        /// `apply`: new faults of routes and Services count too.
+        case change
+        /// The same under an older schema, where they are only noted.
+        case lenientChange = "lenient-change"
+        /// `watch`: lost data and lost guards count too. `apply` leaves those to its judges, since they may be declared.
+        case save
+    }
+
     package static let standInsFile = "stand-ins.yml"
     /// The folder beside the manifest with the user's own images.
     package static let imagesFolder = "images"
-    /// The base's probe, which ``follow(in:grace:within:say:)`` includes.
+    /// The base's probe, which ``follow(_:in:grace:within:say:)`` includes.
     package static let probe = "applications"
     /// The variable that keeps this probe from asking Argo CD for a refresh, which would help a section.
     package static let withoutRefresh = "GITOPS_NO_REFRESH"
@@ -56,6 +70,8 @@ package struct GitOps: Sendable {
     }
 
     package let settings: GitOpsSettings
+    /// The purpose of the rollout that `apply` follows.
+    package let change: Purpose
     private let images: String
 
     /// - Parameter original: If the files are a copy, their original folder, which has the images that git ignores.
@@ -64,6 +80,7 @@ package struct GitOps: Sendable {
     {
         let folder = URL(filePath: manifest.folder).standardizedFileURL.path
         settings = try GitOpsSettings(node, of: manifest, in: folder, files: files, original: original)
+        change = manifest.version.judgesChangesBySurvey ? .change : .lenientChange
         images = "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
         guard (try? FileManager.default.destinationOfSymbolicLink(atPath: images)) == nil else {
             throw node.error("\(images) is a link, which is never followed; make it a folder")
@@ -110,17 +127,24 @@ package struct GitOps: Sendable {
             input: String(decoding: encoder.encode(settings), as: UTF8.self), in: testbed)
     }
 
+    /// Notes the faults that the lab has already, so that a change is not blamed for them.
+    package func beginChange(in testbed: Testbed) async throws {
+        _ = try await run(["before-change"], in: testbed)
+    }
+
     /// Leaves on the machines what `deploy` needs in a sandbox that is restored from them.
     package func save(in testbed: Testbed) async throws { _ = try await run(["save"], in: testbed) }
 
     /// Waits until every Application is healthy, and has the hosts of their Ingresses lead to the cluster.
     ///
     /// - Parameters:
-    ///   - grace: How long an error may last; with nil, even rejected manifests have until the timeout.
+    ///   - grace: How long an error may last; with nil, even rejected manifests have until the timeout. Only a change
+    ///     then ends sooner, once its failure is certain.
     ///   - say: Takes what is awaited, whenever that has taken a while.
     /// - Throws: `Unhealthy`.
     package func follow(
-        in testbed: Testbed, grace: Duration?, within timeout: Duration, say: (String) -> Void
+        _ purpose: Purpose, in testbed: Testbed, grace: Duration?, within timeout: Duration,
+        say: (String) -> Void
     ) async throws -> Findings {
         let deadline = ContinuousClock.now + timeout
         let turn = Duration.seconds(15)
@@ -128,10 +152,11 @@ package struct GitOps: Sendable {
         while true {
             let limits = [grace ?? turn, min(turn, timeout)].map { "\($0 / .seconds(1))" }
             let findings = try await JSONDecoder().decode(
-                Findings.self, from: Data(run(["follow"] + limits, in: testbed).utf8))
+                Findings.self, from: Data(run(["follow"] + limits + [purpose.rawValue], in: testbed).utf8))
             try await testbed.sandbox.network.resolve(ingress: findings.hosts)
             guard !findings.problems.isEmpty else { return findings }
-            guard .now < deadline, grace == nil || !findings.hasFailed else {
+            let hasEnded = grace == nil ? findings.isCertain && purpose != .save : findings.hasFailed
+            guard .now < deadline, !hasEnded else {
                 throw Unhealthy([(findings.problems + findings.notes).joined(separator: "\n")])
             }
             if findings.problems != said {

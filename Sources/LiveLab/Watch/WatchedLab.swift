@@ -75,7 +75,7 @@ final class WatchedLab: ChangeTarget {
     private func follow(_ gitOps: GitOps, grace: Duration) async throws {
         let isFirstLook = grace < settle
         let findings = try await gitOps.follow(
-            in: profile.testbed(in: sandbox), grace: isFirstLook ? grace : nil, within: settle
+            .save, in: profile.testbed(in: sandbox), grace: isFirstLook ? grace : nil, within: settle
         ) {
             if isFirstLook { fixture.environment.say(redact($0).withoutControls) }
         }

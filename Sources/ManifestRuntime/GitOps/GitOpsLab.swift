@@ -46,9 +46,11 @@ struct GitOpsLab: ServedLab, DeployedLab {
         guard !GitOps.isWatched else { return }
         try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) { testbed in
             do {
-                try await Deployment(gitOps: gitOps, settle: settle, drillFiles: profile.drillFiles)
-                    .provision(
-                        testbed, progress: progress)
+                try await Deployment(
+                    gitOps: gitOps, settle: settle, drillFiles: profile.drillFiles, isChange: false
+                )
+                .provision(
+                    testbed, progress: progress)
                 try await profile.provisionOnce(in: sandbox, progress: progress)
                 _ = try await HealthCheck(probes: profile.health.probes.filter { $0.name != GitOps.probe })
                     .wait(in: testbed, within: settle * testbed.slowdown)
@@ -80,14 +82,18 @@ struct Deployment: Provisioner {
     /// How long it waits for the rollout, which needs the downloads; nil if its caller waits.
     let settle: Duration?
     var drillFiles: [String] = []
+    /// Whether the lab runs an earlier revision, and is not being brought up.
+    var isChange = true
 
     var summary: String { "push and sync" }
 
     func provision(_ testbed: Testbed, progress: BringUp) async throws {
+        if isChange, settle != nil { try await gitOps.beginChange(in: testbed) }
         try await gitOps.deploy(in: testbed, drillFiles: drillFiles)
         guard let settle else { return }
         let findings = try await gitOps.follow(
-            in: testbed, grace: nil, within: settle * testbed.slowdown, say: progress.note)
+            isChange ? gitOps.change : .start, in: testbed, grace: nil, within: settle * testbed.slowdown,
+            say: progress.note)
         for note in findings.notes { progress.note(note) }
     }
 }

@@ -1,7 +1,9 @@
 """The commands that drillctl runs.
 
 deploy [DRILL-FILE...] reads the project's settings as JSON, and gives the lab the project as it is now
-follow GRACE SECONDS   follows the rollout, and prints the findings as JSON
+before-change          notes the faults that the lab has already
+follow GRACE SECONDS PURPOSE
+                       follows the rollout, and prints the findings as JSON
 save                   leaves on the machines what a later `deploy` needs to go on from here
 check                  the probe: fails unless all is healthy now, and changes nothing
 logs                   prints the last lines of the pods that are not ready
@@ -16,17 +18,39 @@ import os
 import sys
 import time
 
-from . import access, bad_commit, causes, images, ingress, leases, node, saved, servers, status, sync, tofu, volumes
+from . import (
+    access,
+    bad_commit,
+    causes,
+    events,
+    images,
+    ingress,
+    leases,
+    node,
+    saved,
+    servers,
+    status,
+    sync,
+    tofu,
+    volumes,
+)
+from .comparison import Comparison, Purpose, before_change
 from .kube import Failure, Kube, Object, dig, eventually, path_of
 from .project import ARGO, Project, if_changed, recall, remembered
 
 
 def look(
-    kube: Kube, project: Project, items: list[Object], outdated: dict[str, str | None], helps: bool
+    kube: Kube,
+    project: Project,
+    items: list[Object],
+    outdated: dict[str, str | None],
+    helps: bool,
+    comparison: Comparison | None = None,
 ) -> status.Findings:
     """Judges the roots and the Applications, and once they are healthy, their pages and their access to Vault.
 
     Only if it `helps` does it change anything: it then gives pods the images and the Secrets that they wait for.
+    Only a change has a `comparison`.
     """
     findings, pods = status.Findings(), kube.all("v1", "Pod")
     for error in tofu.errors():
@@ -41,11 +65,13 @@ def look(
     findings.failing += stuck
     findings.notes += empty
     judged = [item for item in items if not project.skips(item)]
-    before = recall("deployed")
+    before, awaiting = recall("deployed"), status.awaiting_root(judged) if helps else {}
     for item in judged:
         name, namespace, uid = (item["metadata"][key] for key in ("name", "namespace", "uid"))
         if namespace != project.namespace:
             findings.rejected.append(f"{name} is in namespace {namespace}; set `gitops.namespace`")
+        elif item["kind"] == "Application" and name in awaiting:
+            findings.waiting.append(awaiting[name])
         else:
             status.judge(item, status.last_operation(item, outdated.get(uid)), pods, findings, before.get(uid, []))
     present = {path_of(item) for item in items}
@@ -58,8 +84,19 @@ def look(
         # These say why, where an app's own request only learns that it was denied.
         subjects = [refusal.partition(": ")[0] for refusal in refusals]
         findings.failing = refusals + [line for line in findings.failing if not any(one in line for one in subjects)]
+    if comparison:
+        applications = [
+            one for one in judged if one["kind"] == "Application" and one["metadata"]["name"] not in awaiting
+        ]
+        operations = [status.last_operation(one, outdated.get(one["metadata"]["uid"])) for one in applications]
+        events.judge(kube, applications, operations, pods, findings)
+        comparison.begin_round()
     if not findings.problems:
+        if comparison:
+            comparison.await_traefik()
         findings.failing, notes = ingress.check(kube)
+        if comparison:
+            comparison.judge(pods, findings)
         findings.notes += not_yet_said(notes) if helps and not findings.failing else []
     return findings
 
@@ -71,27 +108,31 @@ def not_yet_said(notes: list[str]) -> list[str]:
     return new
 
 
-def follow(kube: Kube, project: Project, grace: float, seconds: float) -> None:
-    """Ends when all is healthy, Git is rejected, an error has lasted for `grace`, or the time is over."""
+def follow(kube: Kube, project: Project, grace: float, seconds: float, purpose: Purpose) -> None:
+    """Ends when all is healthy, Git is rejected, an error is certain or has lasted for `grace`, or the time is over."""
+    comparison = None if purpose == Purpose.START else Comparison(kube, purpose)
     began = last_good = time.monotonic()
     while True:
         items = sync.advance(kube, project)
         servers.retry(kube, project, items)
         outdated = {uid: last["outdated"] for uid, last in recall("refreshed").items()}
-        findings = look(kube, project, items, outdated, helps=True)
+        findings = look(kube, project, items, outdated, helps=True, comparison=comparison)
         now = time.monotonic()
         # Until Argo CD has applied this save, an error belongs to the one before.
         if not findings.failing or findings.is_incomplete or findings.awaits_sync:
             last_good = now
-        has_failed = bool(findings.rejected and not findings.is_incomplete) or now - last_good > grace
+        is_rejected = bool(findings.rejected and not findings.is_incomplete)
+        has_failed = is_rejected or findings.is_certain or now - last_good > grace
         if not findings.problems or has_failed or last_good - began >= seconds:
             break
         time.sleep(min(0.15 + (now - began) / 20, 0.5))
     images.keep_pulled(kube, project)
     if hosts := ingress.hosts(kube):
         if_changed("hosts", hosts, lambda: node.certify(hosts))
-    answer = {"problems": findings.problems, "hasFailed": has_failed, "notes": findings.notes, "hosts": hosts}
-    json.dump(answer, sys.stdout)
+    if comparison:
+        comparison.conclude(findings, has_failed)
+    answer = {"problems": findings.problems, "notes": findings.notes, "hosts": hosts}
+    json.dump(answer | {"hasFailed": has_failed, "isCertain": findings.is_certain}, sys.stdout)
 
 
 def check(kube: Kube, project: Project) -> None:
@@ -135,8 +176,11 @@ def main(command: str, *arguments: str) -> None:
             settings.clear()
             settings.update(json.load(sys.stdin))
         deploy(Kube(), Project(settings), drill_files=arguments)
+    elif command == "before-change":
+        before_change(Kube())
     elif command == "follow":
-        follow(Kube(), Project(recall("project")), *map(float, arguments))
+        grace, seconds, purpose = arguments
+        follow(Kube(), Project(recall("project")), float(grace), float(seconds), Purpose(purpose))
     elif command == "save":
         saved.save(Kube(), Project(recall("project")))
     elif command == "check":

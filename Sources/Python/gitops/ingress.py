@@ -45,6 +45,10 @@ def hosts(kube: Kube) -> list[str]:
     return sorted({host for host, _ in named_pages(kube) if re.fullmatch(r"(\*\.)?[\w.-]+\.\w+", host)})
 
 
+def requests(kube: Kube) -> list[tuple[str, str]]:
+    return sorted({(host.replace("*", "any"), path) for host, path in named_pages(kube)})
+
+
 def get(host: str, path: str, port: int) -> http.client.HTTPResponse:
     connection = http.client.HTTPConnection(host)
     connection.sock = socket.create_connection((NODE, port), timeout=5)
@@ -56,28 +60,34 @@ def get(host: str, path: str, port: int) -> http.client.HTTPResponse:
     return connection.getresponse()
 
 
-def status(host: str, path: str) -> int | None:
+def answer(host: str, path: str) -> http.client.HTTPResponse | None:
     """What the route answers by HTTPS, or else by HTTP; None if there is no route."""
     for port in (443, 80):
         response = get(host, path, port)
         if response.status != 404 or response.getheader("X-Routed-By"):
-            return response.status
+            return response
     return None
+
+
+def status(host: str, path: str) -> int | None:
+    return response.status if (response := answer(host, path)) else None
+
+
+def explained(error: str) -> str:
+    return error + ("; if production has it, add it to stand-ins.yml" if "@" in error else "")
 
 
 def why_no_route(host: str) -> str:
     routers = json.load(get("pi1", "/api/http/routers?per_page=10000", 18080))
     own = [router for router in routers if host in re.split('[`"]', router.get("rule", ""))]
     errors = [error for router in own for error in router.get("error", [])]
-    if not errors:
-        return "Traefik has no route; check its class, Service and port"
-    return str(errors[0]) + ("; if production has it, add it to stand-ins.yml" if "@" in errors[0] else "")
+    return explained(errors[0]) if errors else "Traefik has no route; check its class, Service and port"
 
 
 def check(kube: Kube) -> tuple[list[str], list[str]]:
     """The pages that fail, and notes on the hosts whose app knows none of the pages that were requested."""
     failures, notes, answers = [], [], dict[str, set[int]]()
-    for host, path in sorted({(host.replace("*", "any"), path) for host, path in named_pages(kube)}):
+    for host, path in requests(kube):
         try:
             if not path:
                 notes.append(f"a route of {host} was not requested, since no path was found for its regular expression")

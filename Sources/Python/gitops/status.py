@@ -26,6 +26,8 @@ class Findings:
     is_incomplete: bool = False
     #: Whether an Application differs from Git, and its sync has not applied anything yet.
     awaits_sync: bool = False
+    #: Whether no wait can help any more.
+    is_certain: bool = False
 
     @property
     def problems(self) -> list[str]:
@@ -100,6 +102,24 @@ def rejection(item: Object, operation: Object) -> str | None:
     if "wipe out" in (message := dig(conditions, "SyncError", "message") or ""):
         return shortened(message)
     return None
+
+
+def awaiting_root(items: list[Object]) -> dict[str, str]:
+    """The Applications that their root is about to prune, or to give another spec than the one that is rejected."""
+    states = {}
+    for root in items:
+        for one in resources(root):
+            if one["kind"] == "Application" and one.get("status") == "OutOfSync":
+                if one["name"] != root["metadata"]["name"] and (prunes(root) or not one.get("requiresPruning")):
+                    states[one["name"]] = "prune" if one.get("requiresPruning") else "update"
+    found = {}
+    for item in (item for item in items if item["kind"] == "Application"):
+        name = item["metadata"]["name"]
+        if item["metadata"].get("deletionTimestamp"):
+            found[name] = f"{name}: it is being deleted"
+        elif states.get(name) == "prune" or name in states and rejection(item, {}):
+            found[name] = f"{name}: its root is about to {states[name]} it"
+    return found
 
 
 def is_starting(pod: Object) -> bool:
