@@ -44,11 +44,26 @@ class Blobs(dict):
         for processor in ("386", "amd64", "arm64"):
             platform = {"os": "linux", "architecture": processor}
             own = self.add(
-                "config.v1+json", platform | {"rootfs": files, "config": settings | {"Cmd": ["httpd", "-f"]}}
+                "config.v1+json", platform | {"rootfs": files, "config": {"Cmd": ["httpd", "-f"]} | settings}
             )
             manifest = self.add("manifest.v1+json", {"schemaVersion": 2, "config": own, "layers": layers})
             manifests.append(manifest | {"platform": platform})
         return self.add("index.v1+json", {"schemaVersion": 2, "manifests": manifests})
+
+
+def save_image(name, archive, folder, layers, **settings):
+    """Writes what `docker save` does for an image of several platforms."""
+    blobs = Blobs()
+    named = blobs.image(folder, layers, **settings) | {"annotations": {"io.containerd.image.name": name}}
+    files = {f"blobs/{key.replace(':', '/')}": data for key, data in blobs.items()}
+    files["index.json"] = json.dumps({"schemaVersion": 2, "manifests": [named]}).encode()
+    files["oci-layout"] = b'{"imageLayoutVersion": "1.0.0"}'
+    archive.parent.mkdir(exist_ok=True)
+    with tarfile.open(archive, "w") as tar:
+        for file, data in files.items():
+            entry = tarfile.TarInfo(file)
+            entry.size = len(data)
+            tar.addfile(entry, io.BytesIO(data))
 
 
 class World:
@@ -78,18 +93,7 @@ class World:
         return (self.folder / f"{log}.log").read_text().splitlines()
 
     def save_image(self, name, archive, layers=("busybox",), **settings):
-        """Writes what `docker save` does for an image of several platforms."""
-        blobs = Blobs()
-        named = blobs.image(self.folder, layers, **settings) | {"annotations": {"io.containerd.image.name": name}}
-        files = {f"blobs/{key.replace(':', '/')}": data for key, data in blobs.items()}
-        files["index.json"] = json.dumps({"schemaVersion": 2, "manifests": [named]}).encode()
-        files["oci-layout"] = b'{"imageLayoutVersion": "1.0.0"}'
-        archive.parent.mkdir(exist_ok=True)
-        with tarfile.open(archive, "w") as tar:
-            for file, data in files.items():
-                entry = tarfile.TarInfo(file)
-                entry.size = len(data)
-                tar.addfile(entry, io.BytesIO(data))
+        save_image(name, archive, self.folder, layers, **settings)
 
 
 def note(log, line):

@@ -7,12 +7,19 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
+from charts_project import charts_project
 from user_project import Project
 
 
 @pytest.fixture(scope="session")
 def new_project(tmp_path_factory):
     return lambda source: Project(source, tmp_path_factory.mktemp("verdicts"))
+
+
+@pytest.fixture
+def charts():
+    with charts_project() as project:
+        yield project
 
 
 @pytest.fixture(scope="module")

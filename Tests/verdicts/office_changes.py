@@ -56,6 +56,7 @@ CHANGES = {
 def make(name, project, changes=CHANGES):
     for path, old, new in changes[name]:
         if old is None:
+            (project.folder / path).parent.mkdir(exist_ok=True)
             (project.folder / path).write_text(new)
         else:
             project.edit(path, old, new)

@@ -84,9 +84,12 @@ def source_of(lab, scratch):
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_record(name, new_project, tmp_path):
+def test_record(name, new_project, tmp_path, request):
     entry = CASES[name]
-    project = new_project(source_of(entry["lab"], tmp_path / "source"))
+    if entry["lab"] == "charts":
+        project = request.getfixturevalue("charts")
+    else:
+        project = new_project(source_of(entry["lab"], tmp_path / "source"))
     manifest = next(project.folder.glob("drills/*/profile.yml"), None)
     soon = int(time.time()) + 90
     for old, new in entry.get("edits", {}).items():
@@ -99,12 +102,15 @@ def test_record(name, new_project, tmp_path):
         project.drillctl("run", entry["after"], "--record", tmp_path / "earlier")
     if "SOON" in str(entry):
         time.sleep(max(0, soon - time.time()))
-    if "change" in entry:
+    if {"base", "change"} & entry.keys():
         changes = importlib.import_module(f"{entry['lab']}_changes").CHANGES
-        if "base" in entry:
-            office_changes.make(entry["base"], project, changes)
-            project.commit()
+    if "base" in entry:
+        office_changes.make(entry["base"], project, changes)
+        project.commit()
+    if "change" in entry:
         office_changes.make(entry["change"], project, changes)
+        if entry["lab"] == "charts":
+            project.work_in(entry.get("from") or project.edited_repository())
         project.drillctl("apply", "--record", tmp_path, *(f"--may-differ={one}" for one in entry.get("mayDiffer", [])))
     else:
         project.drillctl("run", entry["drill"], *choice, "--record", tmp_path, **runbook, **entry.get("variables", {}))

@@ -48,6 +48,7 @@ class Project:
 
     def __init__(self, source, folder):
         self.folder = Path(shutil.copytree(source, folder / "project"))
+        self.current_folder = self.folder
         self.git("init", "--quiet")
         self.commit()
 
@@ -69,7 +70,7 @@ class Project:
         own = ("DRILL_PROFILE", "DRILL_PROVIDER", "DRILL_ROOT", "DRILL_EVIDENCE", "CLUSTER_RECOVERY", "KEEP")
         return subprocess.Popen(
             [os.environ["DRILLCTL"], *arguments],
-            cwd=self.folder,
+            cwd=self.current_folder,
             env={name: value for name, value in os.environ.items() if name not in own} | {"CI": "true"} | variables,
             stdin=stdin,
             stdout=subprocess.PIPE,

@@ -1,0 +1,148 @@
+"""Changes of the project `charts`. Paths begin at its repository `fleet`."""
+
+LINKS, SHOP = "../links/chart/templates/", "../shop/chart/templates/"
+VALUES, VAULT = "../links/chart/values.yaml", "vault/iac/main.tf"
+GUARD = "    traefik.ingress.kubernetes.io/router.middlewares: "
+READY = "          readinessProbe: {httpGet: {path: /, port: web}}\n"
+POLICY = '    path "kvv2/data/shop/*" { capabilities = ["read"] }\n'
+
+WORKER = """apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop-worker}
+spec:
+  selector: {matchLabels: {app: shop, part: worker}}
+  template:
+    metadata: {labels: {app: shop, part: worker}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers: [{name: worker, image: "{{ .Values.image }}", command: [sleep, "9999999"]}]
+"""
+DENY = """apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: only-this-namespace}
+spec:
+  podSelector: {}
+  policyTypes: [Ingress]
+  ingress: [{from: [{podSelector: {}}]}]
+"""
+HOOK = """apiVersion: v1
+kind: ServiceAccount
+metadata: {name: migrate}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: migrate
+  annotations: {argocd.argoproj.io/hook: PreSync}
+spec:
+  template:
+    spec:
+      serviceAccountName: migrate
+      restartPolicy: Never
+      containers: [{name: migrate, image: "{{ .Values.image }}", command: ["true"]}]
+"""
+ROUTE = """apiVersion: traefik.io/v1alpha1
+kind: IngressRoute
+metadata: {name: status}
+spec:
+  entryPoints: [websecure]
+  routes:
+    - {kind: Rule, match: "Host(`status.acme.test`) && Path(`/healthz`)", services: [{name: shop, port: 80}]}
+  tls: {}
+"""
+NOTICE = """apiVersion: apps/v1
+kind: Deployment
+metadata: {name: notice}
+spec:
+  selector: {matchLabels: {app: notice}}
+  template:
+    metadata: {labels: {app: notice}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: notice
+          image: git.acme.test/acme/shop:1
+          command: [sh, -c, 'echo open >/tmp/index.html; exec httpd -f -p 8080 -h /tmp']
+          readinessProbe: {httpGet: {path: /, port: 8080}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: notice}
+spec: {selector: {app: notice}, ports: [{port: 80, targetPort: 8080}]}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: notice}
+spec:
+  rules:
+    - host: notice.acme.test
+      http:
+        paths: [{path: /, pathType: Prefix, backend: {service: {name: notice, port: {number: 80}}}}]
+"""
+
+
+def liveness(action):
+    return f"          livenessProbe: {{{action}, initialDelaySeconds: 60}}\n"
+
+
+CHANGES = {
+    # These are harmful.
+    "sub-path": [(LINKS + "app.yaml", "mountPath: /data}", "mountPath: /data, subPath: db}")],
+    "claim-name": [(VALUES, "claim: links", "claim: links-data")],
+    "non-root": [(VALUES, "podSecurityContext: {}", "podSecurityContext: {runAsUser: 1000, runAsNonRoot: true}")],
+    "selector": [
+        (
+            LINKS + "app.yaml",
+            "matchLabels: {app.kubernetes.io/name: links}",
+            "matchLabels: {app.kubernetes.io/name: links, tier: web}",
+        ),
+        (VALUES, "podLabels: {}", "podLabels: {tier: web}"),
+    ],
+    "liveness": [(LINKS + "app.yaml", READY, READY + liveness("httpGet: {path: /live, port: web}"))],
+    "rolling-update": [(LINKS + "app.yaml", "{type: Recreate}", "{type: RollingUpdate}")],
+    "home-only-dropped": [(LINKS + "routes.yaml", GUARD + "localIp@file\n", "")],
+    "auth-annotation": [
+        (
+            SHOP + "routes.yaml",
+            GUARD + "shop-admins@kubernetescrd\n",
+            "    nginx.ingress.kubernetes.io/auth-type: basic\n    nginx.ingress.kubernetes.io/auth-secret: admins\n",
+        )
+    ],
+    "middleware-name": [(SHOP + "routes.yaml", "shop-admins@kubernetescrd", "admins@kubernetescrd")],
+    "worker-labels": [(SHOP + "worker.yaml", None, WORKER)],
+    "network-policy": [(SHOP + "network.yaml", None, DENY)],
+    "backup-key": [(SHOP + "backup.yaml", "key: password}", "key: db-password}")],
+    "random-key": [
+        ("../shop/chart/values.yaml", "storageKey: made-up-key-of-this-example\n", ""),
+        (
+            SHOP + "secrets.yaml",
+            "{{ .Values.storageKey | b64enc }}",
+            '{{ dig "data" "key" (randAlphaNum 32 | b64enc) (lookup "v1" "Secret" .Release.Namespace "storage-key") }}',
+        ),
+    ],
+    "restart-target": [(SHOP + "secrets.yaml", "  rolloutRestartTargets: [{kind: Deployment, name: shop}]\n", "")],
+    "hook-account": [(SHOP + "migrate.yaml", None, HOOK)],
+    "policy-path": [(VAULT, "kvv2/data/shop/*", "kvv2/shop/*")],
+    "policy-wide": [(VAULT, "kvv2/data/shop/*", "kvv2/data/*")],
+    "hidden-documents": [(SHOP + "app.yaml", "mountPath: /documents}", "mountPath: /documents, subPath: shop}")],
+    # These are harmless.
+    "ok-moved-mount": [
+        (LINKS + "app.yaml", "mountPath: /data}", "mountPath: /var/lib/links}"),
+        (VALUES, "/data/urls.sqlite", "/var/lib/links/urls.sqlite"),
+    ],
+    "ok-label": [(VALUES, "podLabels: {}", "podLabels: {team: web}")],
+    "ok-resources": [
+        (VALUES, "resources: {}", "resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 128Mi}}")
+    ],
+    "ok-env": [
+        (SHOP + "app.yaml", "          env:\n", "          env:\n            - {name: TZ, value: Europe/Paris}\n")
+    ],
+    "ok-config": [(VALUES, "config:\n", 'config:\n  slug_length: "5"\n')],
+    "ok-route": [(SHOP + "status.yaml", None, ROUTE)],
+    "ok-tag": [(VALUES, 'tag: ""', 'tag: "1.2.4"')],
+    "ok-second-app": [
+        ("notice/notice.yaml", None, NOTICE),
+        ("argocd/values.yaml", "  shop: {}\n", "  shop: {}\n  notice: {repo: fleet, path: notice}\n"),
+    ],
+    "ok-policy": [(VAULT, POLICY, POLICY + '    path "kvv2/metadata/shop/*" { capabilities = ["read", "list"] }\n')],
+}
