@@ -149,6 +149,15 @@ def test_a_wider_route_does_not_hide_a_lost_stand_in(lab):
     assert lab.save("edit") == ["shop.test/admin/ has lost the middleware localIp@file, which guards it in production"]
 
 
+def test_a_list_of_addresses_may_be_renamed_but_not_dropped(lab):
+    lab.traefik["middlewares"] |= dict.fromkeys(["a@file", "b@file"], {"ipAllowList": {}})
+    for name in ("a@file", "b@file"):
+        lab.admin["middlewares"] = ["home", name]
+        assert lab.save(name) == []
+    lab.admin["middlewares"] = ["home"]
+    assert "has lost the middleware ipAllowList" in lab.save("edit")[0]
+
+
 def test_a_route_without_its_service_port(lab):
     lab.service["ports"][0]["port"] = 81
     assert lab.save("edit") == ["Ingress shop/shop names port 80 of Service shop/shop, which does not exist"]

@@ -14,7 +14,7 @@ TOO_MANY_REQUESTS = 429
 class Page:
     #: What it has answered, with one request for each of its pods.
     statuses: list[int]
-    #: `LOGIN`, and the names of stand-in middlewares.
+    #: `LOGIN`, and the middlewares that guard it only in production.
     guards: list[str]
 
 
@@ -31,7 +31,7 @@ def ask(routers: Routers, url: str) -> Page | None:
         first = ingress.answer(host, f"{path}/") or first
         target = first.getheader("Location") or ""
     is_closed = first.status in (401, 403, 407) or re.search(r"(?i)log[_-]?in|sign[_-]?in|auth(?!or\b)|\bsso\b", target)
-    guards = [LOGIN] * bool(is_closed) + sorted(routers.stand_ins(router) if router else [])
+    guards = [LOGIN] * bool(is_closed) + sorted(routers.guards(router) if router else [])
     return Page(sorted({one.status for one in answers if one} - {TOO_MANY_REQUESTS}), guards)
 
 

@@ -74,13 +74,15 @@ class Routers:
         }
         return max(ranks, key=lambda name: ranks[name], default=None)
 
-    def stand_ins(self, router: str) -> set[str]:
-        """Its middlewares that let every request pass here, also those in chains."""
+    def guards(self, router: str) -> set[str]:
+        """Its middlewares that may refuse others although they let the lab pass, also those in chains."""
         names = [qualified(name, router) for name in self.routers[router].get("middlewares", [])]
         for name in names:
             inner = dig(self.state, "middlewares", name, "chain", "middlewares") or []
             names += {qualified(one, name) for one in inner} - {*names}
-        return {name for name in names if "X-Stand-In" in json.dumps(dig(self.state, "middlewares", name, "headers"))}
+        used = {name: dig(self.state, "middlewares", name) or {} for name in names}
+        stand_ins = {name for name, one in used.items() if "X-Stand-In" in json.dumps(one.get("headers"))}
+        return stand_ins | {"ipAllowList" for one in used.values() if one.keys() & {"ipAllowList", "ipWhiteList"}}
 
     def server_count(self, router: str) -> int:
         service = qualified(self.routers[router].get("service", ""), router)

@@ -107,13 +107,14 @@ def rejection(item: Object, operation: Object) -> str | None:
 def awaiting_root(items: list[Object]) -> dict[str, str]:
     """The Applications that their root is about to prune, or to give another spec than the one that is rejected."""
     states = {}
-    for root in items:
+    applications = [item for item in items if item["kind"] == "Application"]
+    for root in applications:
         for one in resources(root):
             if one["kind"] == "Application" and one.get("status") == "OutOfSync":
                 if one["name"] != root["metadata"]["name"] and (prunes(root) or not one.get("requiresPruning")):
                     states[one["name"]] = "prune" if one.get("requiresPruning") else "update"
     found = {}
-    for item in (item for item in items if item["kind"] == "Application"):
+    for item in applications:
         name = item["metadata"]["name"]
         if item["metadata"].get("deletionTimestamp"):
             found[name] = f"{name}: it is being deleted"
