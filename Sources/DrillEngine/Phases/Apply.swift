@@ -10,6 +10,8 @@ struct Apply: Phase {
     let cause = Verdict.Cause.check
     let change: any AppliedChange
     let timings: Timings
+    /// Makes the change in place of `change.apply`, and records its own checks.
+    var steps: (any Phase)?
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         // Some labs do not enforce memory limits, so a limit that is too low causes no crash there. To notice a lowered
@@ -23,7 +25,11 @@ struct Apply: Phase {
                     fault: "the change", target: "the lab of \(change.base.prefix(12))",
                     detail: change.summary)))
         lab.probing.start(in: lab, judging: record.change?.clientProbes ?? [])
-        try await checkThatChangeApplies(in: lab, &record)
+        if let steps {
+            try await steps.run(in: lab, &record)
+        } else {
+            try await checkThatChangeApplies(in: lab, &record)
+        }
         // The change may have created secrets, which the logs must hide.
         lab.learnSecrets()
         try await checkHealth(of: lab, &record)
