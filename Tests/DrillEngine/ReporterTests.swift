@@ -53,13 +53,23 @@ struct ReporterTests {
                 """)
     }
 
-    @Test func `a long silence is broken with the phase`() async {
+    @Test(arguments: [
+        ("settling", "settling … (1 min 05 s in all)"),
+        (
+            "provision again … 42 s so far; no pod",
+            "provision again … 42 s in this step; no pod (1 min 05 s in all)"
+        ),
+    ])
+    func `a long silence is broken with the phase, and each time has its label`(phase: String, said: String)
+        async
+    {
         let reporter = reporter()
         await reporter.showingCase("Seal / one") {
-            reporter.say("settling")
+            reporter.say(phase)
             _ = written.take()
             reporter.tick(at: .now + Reporter.longestSilence)
-            #expect(written.take().hasPrefix("Seal / one: settling … "))
+            // A busy host may add seconds.
+            #expect(written.take().replacing(/1 min \d+ s/, with: "1 min 05 s") == "Seal / one: \(said)\n")
         }
     }
 

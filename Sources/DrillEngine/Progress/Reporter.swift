@@ -209,7 +209,11 @@ package final class Reporter: Sendable {
         let running = state.board.running(at: now)
         guard !running.isEmpty else { return ["\(state.program): waiting for a slot; \(state.board.tally)"] }
         let shown = state.level == .brief ? Array(running.prefix(1)) : running
-        return shown.map { one in "\(one.title): \(one.phase) … \(one.time) so far" }
+        return shown.map { one in
+            // A long step reports its own time, as in `provision again … 4 min 12 s so far`.
+            let phase = one.phase.replacing(/( … [^;]+) so far/) { "\($0.1) in this step" }
+            return "\(one.title): \(phase)\(phase.contains("…") ? "" : " …") (\(one.time) in all)"
+        }
     }
 
     /// Prints lines that stay on the screen; at a terminal, also redraws the status of the running cases below them.
