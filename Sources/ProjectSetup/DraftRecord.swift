@@ -20,6 +20,9 @@ struct DraftRecord {
     /// The files that are still as they were written.
     var unedited: [String] { digests.filter { digest(of: $0.key) == $0.value }.keys.sorted() }
 
+    /// Whether a file was drafted, whatever has become of it.
+    func has(_ path: String) -> Bool { digests[path] != nil }
+
     /// Records these files as they are now, and no others.
     func save(_ paths: [String]) throws {
         try JSONEncoder().encode(paths.reduce(into: [String: String]()) { $0[$1] = digest(of: $1) }).write(

@@ -120,7 +120,7 @@ package struct NewProject: Sendable {
 
     /// Copies a built-in profile, with its rows of the map, to be changed into the user's own.
     package func copy(builtIn other: String) throws -> Result {
-        try refuseToOverwrite()
+        try refuseToOverwrite(needsWholeFolder: true)
         let builtIn = Checkout(path: Installation.folder)
         let source = try builtIn.folder(ofProfile: other)
         guard FileManager.default.fileExists(atPath: "\(source)/\(ProfileManifest.fileName)") else {
@@ -181,8 +181,8 @@ package struct NewProject: Sendable {
                     "\(path) has no section with a command",
                     next: "`drillctl runbook check \(path)` shows how it is read")
             }
-            // One in the profile's folder is an earlier draft's, and is written again.
-            return (path.isInside(folder) ? [] : [choice], [])
+            // An earlier draft's is written again.
+            return (try DraftRecord(of: name, in: tree).unedited.contains(path) ? [] : [choice], [])
         }
         let pages = pages.filter { !$0.isInside(folder) }
         var all: [RunbookChoice] = []
@@ -217,17 +217,27 @@ package struct NewProject: Sendable {
         return String(whole.dropFirst(top.count))
     }
 
-    /// Throws unless the profile's folder holds only what an earlier `init` has written, as it was written.
-    func refuseToOverwrite() throws {
-        let unedited = try DraftRecord(of: name, in: tree).unedited
+    /// Throws if the profile's folder has a manifest of the user, or a drafted file that he has edited.
+    ///
+    /// His other files, such as a script or the images, may be there before the first `init`.
+    ///
+    /// - Parameter needsWholeFolder: Whether those count too.
+    func refuseToOverwrite(needsWholeFolder: Bool = false) throws {
+        let record = try DraftRecord(of: name, in: tree)
+        let unedited = record.unedited
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(tree.folder)/\(folder)")) ?? []
-        // The folder of images is always the user's own, and may be there before the first `init`.
-        let own = names.filter { !unedited.contains("\(folder)/\($0)") && $0 != GitOps.imagesFolder }.sorted()
+        let own = names.sorted().filter { file in
+            let path = "\(folder)/\(file)"
+            let isInTheWay = needsWholeFolder || file == ProfileManifest.fileName || record.has(path)
+            return isInTheWay && !unedited.contains(path)
+        }
         guard !own.isEmpty else { return }
+        let completing =
+            names.contains(ProfileManifest.fileName)
+            ? "to fill in its TODOs, run `drillctl up` first; or " : ""
         throw DrillError(
             "\(folder) already exists and contains your own \(own.inWords), so it was not changed",
-            next: "to fill in its TODOs, run `drillctl up` first; or remove that folder to start again, or "
-                + "name another profile with --profile")
+            next: "\(completing)move that away to start again, or name another profile with --profile")
     }
 
     /// Removes what an earlier `init` has written for this profile, and nobody has edited.
@@ -261,6 +271,7 @@ package struct NewProject: Sendable {
                 try Data(text.utf8).write(to: file, options: .withoutOverwriting)
                 result.written.append(path)
             } catch let error as CocoaError where error.code == .fileWriteFileExists {
+                if path.isInside(folder) { result.notes.append("\(path) is yours, and was not changed") }
                 guard path == "RECOVERY_MAP.md" else { continue }
                 let rows = text.split(separator: "\n").filter { $0.hasPrefix("| \(name) |") }
                 guard !rows.isEmpty else { continue }

@@ -54,6 +54,20 @@ struct NewProjectTests {
         #expect(try repository.text("drills/sandbox/profile.yml") == "edited")
     }
 
+    @Test func theManifestIsWrittenBesideOtherFiles() async throws {
+        let repository = try UsersRepository(with: [
+            "drills/sandbox/old-data.sh": "true", "drills/sandbox/parity.yml": "mine",
+        ])
+        let result = try await repository.initialize()
+        #expect(result.written.contains("drills/sandbox/profile.yml"))
+        #expect(result.notes.contains("drills/sandbox/parity.yml is yours, and was not changed"))
+        try await repository.initialize()
+        #expect(try repository.text("drills/sandbox/old-data.sh") == "true")
+        #expect(try repository.text("drills/sandbox/parity.yml") == "mine")
+        try repository.write("edited", to: "drills/sandbox/inventory.yml")
+        await #expect(throws: DrillError.self) { try await repository.initialize() }
+    }
+
     @Test func aDraftIsDoneOverButAnEditIsKept() async throws {
         let repository = try UsersRepository(with: [
             "other.ini": "[db]\ndb1 ansible_host=203.0.113.5\n", "db.yml": UsersRepository.play,

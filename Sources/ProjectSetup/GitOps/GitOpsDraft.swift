@@ -47,13 +47,15 @@ struct GitOpsDraft {
                 ? []
                 : ["# The sandbox has a bucket of its own under each URL."]
                     + Self.list("buckets", reading.buckets),
-            ["# What no sandbox may reach, whatever `downloads` lists."]
+            ["# What no sandbox may reach\(sets.isEmpty ? "" : ", whatever `downloads` lists")."]
                 + Self.mapping(
                     "production",
                     ["networks: \(YAMLText.list(reading.networks))"]
                         + Self.list("names", reading.production)),
-            ["# The lab reaches only the hosts under `downloads`. Remove any that is production's."]
-                + Self.mapping("downloads", Self.list("hosts", sets)),
+            sets.isEmpty
+                ? ["# The lab reaches no host outside. To allow one, add `downloads: {hosts: [NAME]}`."]
+                : ["# The lab reaches only the hosts under `downloads`. Remove any that is production's."]
+                    + Self.mapping("downloads", Self.list("hosts", sets)),
         ]
         return lines.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
     }
@@ -69,6 +71,10 @@ struct GitOpsDraft {
         let images = reading.ownImages.map { "#   \($0)\n" }.joined()
         let saving =
             "\n# The images of production's registry. Save your build of each to \(GitOps.imagesFolder)/NAME.tar.\n"
+        let delivery =
+            reading.kinds.contains { $0.hasPrefix("secrets.hashicorp.com/") }
+            ? "\n# Those of the Vault Secrets Operator are an exception: a stand-in delivers their static and dynamic Secrets."
+            : ""
         return """
             # What only production has. Commit this file, and put no real secret into it.
 
@@ -81,7 +87,7 @@ struct GitOpsDraft {
             # Variables of the OpenTofu roots. The password of PostgreSQL's user `postgres` is `stand-in` too.
             variables:\(variables)
 
-            # Kinds whose operator is not deployed. Their objects are accepted, do nothing, and count as healthy.
+            # Kinds whose operator is not deployed. Their objects are accepted, do nothing, and count as healthy.\(delivery)
             kinds:\(reading.kinds.map { "\n  - \($0)" }.joined())
 
             # Middlewares and TLS options of production's Traefik that are in no repository. These let every request pass.
