@@ -26,7 +26,8 @@ public struct Checkout: Sendable {
         let named = environment["DRILL_ROOT"] ?? ""
         var place = URL(filePath: named.isEmpty ? folder : named).standardizedFileURL
         while named.isEmpty, place.path != "/" {
-            if let project = try ProjectLink.project(namedIn: place.path) {
+            let isProject = Self.kind(of: place.path) == .repository
+            if let project = try ProjectLink.project(namedIn: place.path, isProject: isProject) {
                 guard Self.kind(of: project) != nil else {
                     throw DrillError(
                         "\(place.path)/\(ProjectLink.file) names \(project), but there is no project there",
@@ -46,7 +47,7 @@ public struct Checkout: Sendable {
                 "no checkout of the drills at \(named.isEmpty ? folder : named)",
                 lastSeen:
                     "neither drills/NAME/\(ProfileManifest.fileName) nor a Fixtures folder exists there or in a parent folder",
-                next: "run `drillctl init` in your repository, or name a project in DRILL_ROOT")
+                next: "\(ProjectLink.adviceWithoutProject); DRILL_ROOT can also name a project")
         }
     }
 

@@ -3,10 +3,16 @@ import StrictYAML
 
 /// The file by which a seeded clone names the project that drills it.
 ///
-/// It is read from the clone's base, so that a change cannot choose another project.
+/// It is read from the clone's base, so that a change cannot choose another project. Until the base has it, the working
+/// tree's file serves all commands but the gate, which reads it by itself.
 package enum ProjectLink {
     /// Its path in the clone.
     package static let file = ".gate/project.yml"
+
+    /// What to do in a folder that belongs to no project.
+    package static let adviceWithoutProject =
+        "run `drillctl init` in your repository; for an app of another repository's lab, run it there, "
+        + "or write `project: ../NAME` into \(file)"
 
     /// The project's path as the file's text has it, relative to the clone.
     package static func path(in text: String) throws -> String {
@@ -15,16 +21,14 @@ package enum ProjectLink {
 
     /// The project that a folder names; nil if it has no such file.
     ///
-    /// - Throws: ``DrillError`` if only a change has the file.
-    static func project(namedIn folder: String) throws -> String? {
-        guard FileManager.default.fileExists(atPath: "\(folder)/\(file)") else { return nil }
-        let base = try Branches(in: folder).base()
-        guard let text = try? WorkingTree.git(["cat-file", "blob", "\(base.commit):./\(file)"], in: folder)
-        else {
-            throw DrillError(
-                "\(base.name) of \(folder) has no \(file), and the gate reads that file only from the base",
-                next: "merge that file into the base branch first")
+    /// - Parameter isProject: Whether the folder has profiles of its own, which a link outside the base does not hide.
+    static func project(namedIn folder: String, isProject: Bool) throws -> String? {
+        guard let written = try? String(contentsOfFile: "\(folder)/\(file)", encoding: .utf8) else {
+            return nil
         }
+        let merged = try? WorkingTree.git(
+            ["cat-file", "blob", "\(Branches(in: folder).base().commit):./\(file)"], in: folder)
+        guard let text = merged ?? (isProject ? nil : written) else { return nil }
         return SeededClone.repository(try path(in: text), from: folder)
     }
 }

@@ -46,6 +46,29 @@ package struct GateSetup {
         try write(SigningKey(contentsOf: path).publicKey.pem, to: ".gate/keys/operator.pub", in: project.path)
     }
 
+    /// Has each clone that belongs to no project yet name this one, so that all commands work there too.
+    package mutating func linkClones() throws {
+        if HostFiles.text("\(project.path)/\(ProjectLink.file)") != nil {
+            result.notes.append("\(ProjectLink.file) names another project; remove it to use this one")
+        }
+        // `drillctl validate` reports a manifest that cannot be read.
+        let unlinked = ((try? clones()) ?? []).filter { folder in
+            Checkout(path: folder).kind != .repository
+                && HostFiles.text("\(folder)/\(ProjectLink.file)") == nil
+        }
+        guard !unlinked.isEmpty else { return }
+        for folder in unlinked { try writeLink(in: folder) }
+        result.notes.append(
+            "with \(ProjectLink.file), drillctl works in each of these repositories; for the gate, commit it to their base branches"
+        )
+    }
+
+    private mutating func writeLink(in clone: String) throws {
+        try write(
+            "# The project whose drills and rules judge this repository.\nproject: '\(Self.path(of: project.path, from: clone))'\n",
+            to: ProjectLink.file, in: clone)
+    }
+
     /// Says how to get the workflow, if the project has a forge and no workflow yet, and warns of its other workflows.
     package mutating func offerWorkflow() {
         guard let forge = Forge(of: project.path) else { return }
@@ -86,10 +109,7 @@ package struct GateSetup {
                 values[String(line.2)].map { "\(line.1)\(line.2): \($0)" } ?? String(line.0)
             }
             try write(text, to: forge.workflow, in: folder)
-            guard folder != project.path else { continue }
-            try write(
-                "# The project whose drills and rules judge this repository.\nproject: '\(Self.path(of: project.path, from: folder))'\n",
-                to: ProjectLink.file, in: folder)
+            if folder != project.path { try writeLink(in: folder) }
         }
         result.notes.append(
             "commit these to each base branch; then have the server require the check `gate` there, "

@@ -83,6 +83,9 @@ def make_project(folder, world, base="one-node"):
     project = Project(folder / "factory", world)
     # These two download tools and packages, which the world does not have.
     project.said = shell(f"{DRILLCTL} init 2>&1", project.top)
+    for name in ("tools", "webapp"):
+        assert (folder / name / ".gate/project.yml").exists()
+        shell(COMMIT, folder / name)
     project.edit(MANIFEST, "base: one-node", f"base: {base}")
     shell(f"{DRILLCTL} checkpoint", project.top)
     project.write("drills/sandbox/world.pem", (world.folder / "ca.pem").read_text())

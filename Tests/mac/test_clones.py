@@ -35,6 +35,14 @@ def test_a_clone_brings_the_project_that_its_base_names(mac):
     assert not mac.copy_of(other).exists()
 
 
+def test_a_clone_brings_its_project_before_the_link_is_committed(mac):
+    infra = mac.project("provision: [{git: {from: ../pages}}]")
+    pages = mac.repository(infra.parent / "pages", {"page": ""})
+    write(pages, {".gate/project.yml": "project: '../infra'\n"})
+    mac.in_vm("ls -d ../infra/drills")
+    assert mac.run(mac.drillctl, "run", cwd=pages).stdout == "../infra/drills\n"
+
+
 def test_a_manifest_cannot_name_the_home_folder(mac):
     infra = mac.project("provision: [{git: {from: ../..}}]")
     mac.git(mac.home, "init")

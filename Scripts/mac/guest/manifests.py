@@ -43,17 +43,21 @@ def locate(written: str, folder: Path) -> str:
 
 
 def project_of(top: Path) -> str | None:
-    """The project that a clone's base branch names, as in Sources/DrillManifest/ProjectLink.swift."""
+    """The project that a clone's base branch names, or else its working tree, as in ProjectLink.swift."""
 
     def git(*arguments: str) -> bytes:
         return subprocess.run(["git", *arguments], cwd=top, capture_output=True).stdout
 
+    text = b""
     for place in "remotes/origin", "remotes/*", "heads":
         bases = [f"refs/{place}/{name}" for name in ("HEAD", "main", "master")]
         if base := git("for-each-ref", "--count=1", "--format=%(objectname)", *bases).decode().strip():
-            written = next(values(parse(git("cat-file", "blob", f"{base}:{PROJECT_LINK}")), "project"), None)
-            return written and locate(written, top)
-    return None
+            text = git("cat-file", "blob", f"{base}:{PROJECT_LINK}")
+            break
+    if not text and (top / PROJECT_LINK).is_file() and not any(manifests(top)):
+        text = (top / PROJECT_LINK).read_bytes()
+    written = next(values(parse(text), "project"), None)
+    return written and locate(written, top)
 
 
 def needs(top: Path) -> Iterator[str]:

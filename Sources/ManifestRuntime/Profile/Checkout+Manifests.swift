@@ -28,6 +28,13 @@ extension DrillEnvironment {
     /// - Throws: `DrillError` if that has no manifest.
     package func profileForChanges() throws -> ManifestProfile {
         guard let manifestProfile else {
+            guard checkout.kind != .installation else {
+                throw DrillError(
+                    "this folder belongs to no project",
+                    lastSeen:
+                        "it has neither drills/NAME/\(ProfileManifest.fileName) nor \(ProjectLink.file)",
+                    next: ProjectLink.adviceWithoutProject)
+            }
             throw DrillError(
                 "profile \(profile.name) has no profile.yml, which says how a change is applied",
                 next: "choose another with --profile")

@@ -22,7 +22,7 @@ struct Init: AsyncParsableCommand {
 
             In a repository with Argo CD Applications or Helm charts and no inventory, or with --from one-node or \
             three-nodes, it describes a cluster for `drillctl watch`. It first downloads that cluster's tools, to render your \
-            charts.
+            charts. Each other repository of the lab gets .gate/project.yml, so that drillctl works there too.
 
             With --package and --sha256 it also writes the gate's workflow for Gitea or GitHub Actions, here \
             and in each clone that the profile seeds. In an existing project, it writes only these workflows.
@@ -92,7 +92,12 @@ struct Init: AsyncParsableCommand {
         guard !refresh, let project else { return }
         var setup = GateSetup(of: project)
         try setup.addKey(at: SigningKey.standardPath())
-        if let package { try setup.addWorkflows(installing: package) } else { setup.offerWorkflow() }
+        if let package {
+            try setup.addWorkflows(installing: package)
+        } else {
+            try setup.linkClones()
+            setup.offerWorkflow()
+        }
         show(setup.result)
         if let next { answer("next: drillctl \(next)") }
     }
