@@ -14,5 +14,8 @@ CHANGES = {
         )
     ],
     "policy-wide": [(APP, OWN_SECRETS, EVERYTHING)],
+    "canary-replaces-erp": [
+        ("Fixtures/cluster/NEW_WEB_APP.md", r"'/^applications:/a\  <app>: {}'", "'s/^  erp:/  <app>:/'")
+    ],
     "no-password": [("Fixtures/cluster/plays/files/compose/pg_hba.conf", "scram-sha-256", "trust")],
 }

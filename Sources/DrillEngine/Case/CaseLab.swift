@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Judges
 import Machines
@@ -37,16 +38,24 @@ struct CaseLab: Sendable {
     ///
     /// If the case is interrupted, that verdict remains.
     ///
-    /// - Parameter earlier: An earlier attempt at the same case, which this attempt replaces in the evidence.
+    /// - Parameters:
+    ///   - hasClients: Whether clients will write, although the case may be a fidelity gate.
+    ///   - earlier: An earlier attempt at the same case, which this attempt replaces in the evidence.
     init(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft, round: Round = .only,
-        after earlier: Attempt? = nil
+        hasClients: Bool = false, after earlier: Attempt? = nil
     ) throws {
         self.system = system
         self.label = label
         self.draft = draft
         self.round = round
-        let record = Self.makeRecord(from: label.naming(draft.verdict), on: system, after: earlier)
+        var record = Self.makeRecord(from: label.naming(draft.verdict), on: system, after: earlier)
+        // Most fidelity gates only compare a healthy lab with production, which needs no writes.
+        if system.stores.names.isEmpty, hasClients || record.draft.kind != .gate {
+            record.draft.hasNoStore = true
+            let hasMachines = !(system.sandbox.provider is NoMachines)
+            if hasMachines { record.draft.note(Self.noteOnMissingStore(in: draft.checkout)) }
+        }
         newRecord = record
         let safe = system.sandbox.safe
         secretStore = FolderChanges(in: safe)
@@ -72,14 +81,13 @@ struct CaseLab: Sendable {
         record.ledger.slowStores = system.stores.slow
         record.host.isEmulating = record.draft.sandbox.accelerator == Accelerator.emulation.rawValue
         record.draft.started = earlier?.verdict.started ?? record.draft.started
-        // A verdict of kind `.gate` says whether a healthy lab is like production. That comparison needs no writes.
-        let isComparisonWithProduction = record.draft.kind == .gate
-        if system.stores.names.isEmpty, !isComparisonWithProduction {
-            record.draft.hasNoStore = true
-            let hasMachines = !(system.sandbox.provider is NoMachines)
-            if hasMachines { record.draft.note("The lab has no store, so no loss of writes was measured.") }
-        }
         return record
+    }
+
+    private static func noteOnMissingStore(in project: Checkout) -> String {
+        let fact = "The lab has no store, so no loss of writes was measured."
+        guard project.kind == .repository else { return fact }
+        return "\(fact) To find stores, run `drillctl up`, and then `drillctl init` again."
     }
 
     /// Returns a copy of this lab for the first round of a case that has two rounds.

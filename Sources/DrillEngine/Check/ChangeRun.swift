@@ -16,6 +16,8 @@ package struct ChangeRun: Sendable {
     private let restore: RestoreFirst?
     /// The title of the runbook section that each drill follows, by the drill's name.
     private let sections: [String: String]
+    /// The steps of a fidelity gate that make the change; nil if the change applies itself.
+    private var steps: GateSteps?
 
     /// Prepares to apply a change, and builds the base's lab unless the cache has it.
     ///
@@ -35,6 +37,21 @@ package struct ChangeRun: Sendable {
         let label = CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: project.say)
         let mayReboot = change.rules.skipRestart == nil
         study = try BaseStudy(of: fixture, jobs: jobs, mayReboot: mayReboot, label: label)
+    }
+
+    /// Prepares to judge what the steps of a fidelity gate do to the lab of `fixture`.
+    init(
+        _ change: any AppliedChange, madeBy steps: GateSteps, on fixture: DrillFixture,
+        jobs: any ScheduledJobs, label: CaseLabel
+    ) throws {
+        self.change = change
+        self.steps = steps
+        self.fixture = fixture
+        self.jobs = jobs
+        restore = nil
+        sections = [:]
+        study = try BaseStudy(
+            of: fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil, label: label)
     }
 
     /// Returns the phase that runs a drill's case before the change; nil if no case is given.
@@ -82,6 +99,13 @@ package struct ChangeRun: Sendable {
     {
         let changeCase = ChangeCase(afterDrill: restore?.one.drill, variant: variant)
         let label = CaseLabel(changeCase, base: change.base, say: fixture.subject.say)
+        return try await ending(of: variant, labelled: label, in: run).verdict
+    }
+
+    /// Does the same for a case with this label, and also returns its evidence.
+    func ending(of variant: Verdict.ChangeVariant? = nil, labelled label: CaseLabel, in run: CurrentRun)
+        async throws -> DrillFixture.Ending
+    {
         let knownBase = try await studyBaseFirstIfNeeded()
         // Measuring the base usually takes longer than applying the change. So start measuring now, in the background.
         let pendingBase = Task { try await studyBaseBeside(unlessKnown: knownBase) }
@@ -95,7 +119,7 @@ package struct ChangeRun: Sendable {
     /// Runs some checks in a newly restored lab of the base, and writes their verdict.
     private func verdict(
         labelled label: CaseLabel, in run: CurrentRun, of play: @Sendable (CheckRun) async throws -> Void
-    ) async throws -> Verdict {
+    ) async throws -> DrillFixture.Ending {
         // If a drill restores the lab's data first, the case has two rounds: that drill, and then the change.
         let round: CaseLab.Round = restore == nil ? .only : .second
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
@@ -104,11 +128,11 @@ package struct ChangeRun: Sendable {
             return try await CheckRun.run(
                 label, on: fixture.environment.profile.system(in: sandbox), draft: draft,
                 quietRuns: study.quietRuns, recordings: fixture.subject.settings.recordings,
-                round: round
+                round: round, hasClients: true
             ) { checks in
                 try await play(checks)
             }
-        }.verdict
+        }
     }
 
     /// Measures how the base behaves without the change, if that must be done before the change is applied.
@@ -146,7 +170,7 @@ package struct ChangeRun: Sendable {
     )
         async throws
     {
-        try await change.review(in: checks)
+        if steps == nil { try await change.review(in: checks) }
         guard await checks.holds else { return await checks.note("Nothing was applied.") }
         try await checks.runner.run(openingPhases(for: variant))
         // The user can ask to apply the change to restored data. A drill then restores a backup first.
@@ -155,7 +179,12 @@ package struct ChangeRun: Sendable {
         let judgedChange = variant == .takenBack ? change.reverted : change
         let changedLab = try judgedChange.changedSystem(in: checks.system.sandbox)
         try await checks.runner.run(
-            [Apply(change: judgedChange, timings: fixture.subject.timings)], on: changedLab)
+            [Apply(change: judgedChange, timings: fixture.subject.timings, steps: steps)], on: changedLab)
+        // A clone's files are read only now. If it was edited meanwhile, the lab did not get the commit that the run names.
+        let clones = fixture.subject.profile.profileFiles.clones
+        if clones.contains(where: { $0.content == ProfileFiles.Clone.edited }) {
+            await checks.amend { $0.dirty = true }
+        }
 
         if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
         let base = try await pendingBase.cancellableValue

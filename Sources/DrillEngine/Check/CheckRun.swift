@@ -18,12 +18,14 @@ package struct CheckRun: Sendable {
     ///   - recordings: A folder in which the case's record is saved for this project's own tests; nil to save none.
     ///   - round: Usually `.only`. If a drill first prepares the lab, that drill is the first round, and the checks are
     ///     the `.second`.
+    ///   - hasClients: Whether clients will write to the lab's stores, although the case may be a fidelity gate.
     static func run(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
         quietRuns: QuietRuns? = nil, recordings: String? = nil, round: CaseLab.Round = .only,
+        hasClients: Bool = false,
         _ body: @Sendable (CheckRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        var lab = try CaseLab(label, on: system, draft: draft, round: round)
+        var lab = try CaseLab(label, on: system, draft: draft, round: round, hasClients: hasClients)
         lab.quietRuns = quietRuns
         let run = CheckRun(runner: PhaseRunner(in: lab, beginningWith: lab.newRecord))
         let attempt = try await Attempt(with: run.runner) { try await body(run) }

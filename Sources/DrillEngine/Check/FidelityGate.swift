@@ -1,4 +1,6 @@
+import DrillManifest
 public import Evidence
+import Judges
 
 /// A check that a healthy lab is enough like production; it needs neither a fault nor a section of the runbook.
 public struct FidelityGate: Sendable, CustomStringConvertible {
@@ -8,6 +10,8 @@ public struct FidelityGate: Sendable, CustomStringConvertible {
     public let summary: String
     let judgesDrift: Bool
     let check: @Sendable (CheckRun) async throws -> Void
+    /// If ``check`` changes the lab, this describes that change, and the profile as its base.
+    package var change: (@Sendable (DrillEnvironment) -> (change: any AppliedChange, base: any Profile))?
 
     /// Creates a check that a healthy lab is enough like production.
     ///
@@ -37,13 +41,36 @@ extension DrillFixture {
         var fixture = self
         // Read the software versions from the machines again. Cached versions could hide a difference from production.
         fixture.observesAgain = true
+        if let made = gate.change?(environment), let jobs = environment.jobs {
+            let changeRun = try ChangeRun(
+                made.change, madeBy: GateSteps(check: gate.check), on: fixture.with(profile: made.base),
+                jobs: jobs, label: label)
+            return try await changeRun.ending(labelled: label, in: run)
+        }
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
             // Normally nothing runs in a lab that differs from its description in `parity.yml` ("drift"). A check whose
             // purpose is to report those differences must still run.
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
+            if gate.change != nil {
+                draft.verdict.warn(
+                    "This environment cannot run the lab's jobs, so no harm to the lab was looked for.")
+            }
             return try await CheckRun.run(
                 label, on: environment.profile.system(in: sandbox), draft: draft, gate.check)
         }
+    }
+
+    /// The same checkpoint and evidence, with another description of the lab.
+    private func with(profile: any Profile) throws -> DrillFixture {
+        var other = try DrillEnvironment(
+            checkout: environment.checkout, profile: profile, provider: environment.provider,
+            say: environment.say)
+        other.settings = environment.settings
+        var fixture = DrillFixture(environment: other, builder: builder, checkpoint: checkpoint)
+        fixture.subject = subject
+        fixture.preparedAt = preparedAt
+        fixture.observesAgain = observesAgain
+        return fixture
     }
 }

@@ -66,8 +66,7 @@ struct CaseJudgement {
     }
 
     private mutating func judge(_ ledger: Data?, _ events: [JournalEvent]) throws {
-        // No client writes during a fidelity gate.
-        guard verdict.kind != .gate, !isOnlyPlanned else { return }
+        guard verdict.hasClients, !isOnlyPlanned else { return }
         // Without a reading of the ledger there are no counts to compare; a passed verdict must have one.
         guard verdict.result == .passed || verdict.ledger.lost != nil else { return }
         guard let ledger else { return complaints.append("it has no \(CaseFiles.ledger) to judge") }

@@ -156,7 +156,8 @@ extension Verdict {
     /// The store or the probe that has failed for longest, with that time; nil if nothing was measured.
     package var longestOutage: String? {
         if let judged = change?.judgedOutageSeconds {
-            let longest = judged.sorted(by: <).max { $0.value < $1.value }
+            if judged.isEmpty, hasNoStore == true { return "not measured" }
+            let longest = judged.filter { $0.value > 0 }.sorted(by: <).max { $0.value < $1.value }
             return longest.map { name, seconds in "\(name) \(seconds.asTime)" } ?? "none"
         }
         let ofProbes = (probeFailedSeconds ?? [:]).mapValues { withoutWait($0, confirmedAfter: 0) }
@@ -169,6 +170,9 @@ extension Verdict {
         return all.max { $0.value ?? .infinity < $1.value ?? .infinity }
             .map { name, seconds in seconds == 0 ? "none" : "\(name) \(seconds?.asTime ?? "not back")" }
     }
+
+    /// Whether clients have written to the lab; of the fidelity gates, only one that changes the lab has them.
+    package var hasClients: Bool { kind != .gate || ledger.lost != nil }
 
     /// Reads a `verdict.json`.
     ///

@@ -33,6 +33,10 @@ enum OutageCheck: Check {
         if let userLimit = record.declaredOutage {
             verdict.change?.insert(.init(.declared, "outage", "may last for \(userLimit.seconds.asTime)"))
         }
+        // Without a store, only these entries show that an outage would have been seen.
+        for probe in record.change?.clientProbes ?? [] where verdict.hasNoStore == true {
+            verdict.change?.judgedOutageSeconds?[probe] = 0
+        }
         for outage in outages { verdict.change?.judgedOutageSeconds?[outage.probe] = outage.seconds }
     }
 

@@ -86,6 +86,8 @@ package struct CaseRecord: Codable, Sendable {
     package var survey: SurveyRecord?
     package var change: ChangeRecord?
     package var answers: AnswersRecord?
+    /// Nil unless a fidelity gate has changed the lab.
+    package var gateFindings: GateFindings?
     /// The machines that were restarted after the recovery, and came up healthy.
     package var rebooted: [String]?
     package var host = HostRecord()

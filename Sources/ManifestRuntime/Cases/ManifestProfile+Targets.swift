@@ -1,5 +1,6 @@
 import DrillEngine
 import DrillManifest
+import Foundation
 import LabComponents
 package import Machines
 import StrictYAML
@@ -42,9 +43,17 @@ extension ManifestProfile {
     package var foldersOfTheBase: [String] {
         guard manifest.base != nil else { return [] }
         return [
-            "/opt/gitops", "/srv/git", "/srv/www", "/var/lib/build-images", "/var/lib/etcd",
+            "/etc/gitops", "/opt/gitops", "/srv/git", "/srv/www", "/var/lib/build-images", "/var/lib/etcd",
             "/var/lib/postgresql", "/var/lib/redis",
         ]
+    }
+
+    /// The names of the systemd units that run those programs.
+    var unitsOfTheBase: [String] {
+        guard manifest.base != nil else { return [] }
+        let folder = "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/build/files/etc/systemd/system"
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        return Set(names.map { $0.replacing(/\.d$/, with: "") }).sorted()
     }
 
     /// How long its plays took in its last build.

@@ -10,7 +10,7 @@ import LabTools
 package import Machines
 package import Surveys
 
-/// What a working tree has changed in a profile, or in a clone that it seeds, since a base revision.
+/// What the working trees have changed in a profile, and in the clones that it seeds, since their base revisions.
 package struct ProfileChange: AppliedChange {
     package let base: String
     /// The profile as the base has it.
@@ -23,74 +23,56 @@ package struct ProfileChange: AppliedChange {
     private var rollout: Rollout
     private let slowdown: Int
     private let cache: Cache
+    /// The title of the section that makes the change; nil if changed files do.
+    private var section: String?
 
-    /// Compares a profile of a project with the one of its name in the base.
-    ///
-    /// - Throws: `DrillError` if the base has no such profile, or has it unchanged.
-    package init(of after: ManifestProfile, in environment: DrillEnvironment, since revision: BaseRevision)
+    /// Compares a profile with the one that the bases of its repositories have.
+    package init(of after: ManifestProfile, in environment: DrillEnvironment, since bases: LabRevisions)
         throws
     {
-        let project = environment.checkout
-        let short = revision.commit.prefix(12)
-        let place = project.relativePath(of: after.folder)
-        let folder = "\(revision.checkout.path)/\(place)"
-        guard FileManager.default.fileExists(atPath: "\(folder)/\(ProfileManifest.fileName)") else {
-            throw DrillError(
-                "\(short) has no profile \(after.name), so there is no lab to apply a change to",
-                next: "commit the profile first, or name a later commit with --base")
-        }
-        let own = after.manifest.files.folder
-        before = try after.counterpart(in: revision.checkout, at: place, called: "\(short):").asBase(
-            of: after)
-        func changed(below folder: String) -> [String] {
-            revision.changed.compactMap { file in
-                let path = "\(project.path)/\(file)"
-                return path.hasPrefix("\(folder)/") ? String(path.dropFirst(folder.count + 1)) : nil
+        let copies = bases.clones.mapValues(\.checkout.path)
+        let unchanged =
+            if let project = bases.project {
+                try after.counterpart(
+                    in: project.checkout, at: environment.checkout.relativePath(of: after.folder),
+                    called: "\(project.commit.prefix(12)):", clones: copies)
+            } else {
+                try ManifestProfile(
+                    name: after.name, manifest: after.manifest,
+                    collections: environment.checkout.ansibleCollections, clones: copies)
             }
+        before = unchanged.asBase(of: after)
+        // The base's lab has no file of a clone that only the changed manifest names.
+        let ofNewClones = after.profileFiles.pathsOfClones.filter {
+            unchanged.profileFiles.clone(having: $0) == nil
         }
-        files = changed(below: own)
-        let hasOtherCollections = !changed(below: project.ansibleCollections).isEmpty
-        guard !files.isEmpty || hasOtherCollections else {
-            throw DrillError(
-                "no file of profile \(after.name) differs from \(short)",
-                next: "edit one, or use --base to name the revision that production runs")
-        }
-        base = revision.commit
+        files = (bases.files + ofNewClones).distinct
+        base = bases.commit
         self.after = after
         slowdown = environment.provider.slowdown
         cache = environment.cache
         rollout = Rollout(
             of: files, in: after,
-            provisions: hasOtherCollections
-                || before.manifest.provisioningKeys != after.manifest.provisioningKeys)
+            provisions: bases.hasOtherCollections
+                || unchanged.manifest.provisioningKeys != after.manifest.provisioningKeys)
     }
 
-    /// Compares a clone that a profile seeds with a revision of that clone; the project is taken as it is.
-    ///
-    /// - Throws: `DrillError` if nothing differs.
-    package init(
-        of clone: ProfileFiles.Clone, in after: ManifestProfile, environment: DrillEnvironment,
-        since revision: BaseRevision
-    ) throws {
-        guard !revision.changed.isEmpty else {
-            throw DrillError(
-                "no file of \(clone.tree.folder) differs from \(revision.commit.prefix(12))",
-                next: "edit one, or use --base to name the revision that production runs")
-        }
-        before = try ManifestProfile(
-            name: after.name, manifest: after.manifest, collections: environment.checkout.ansibleCollections,
-            clones: [clone.seed.name: revision.checkout.path]
-        ).asBase(of: after)
-        files = revision.changed.map { "\(clone.seed.place)/\($0)" }
-        base = revision.commit
-        self.after = after
+    /// The change that a section makes in the running lab; no file differs.
+    init(following section: String, in profile: ManifestProfile, environment: DrillEnvironment) {
+        self.section = section
+        before = profile.asBase(of: profile)
+        after = profile
+        files = []
+        base = "HEAD"
+        mayDiffer = environment.mayDiffer
         slowdown = environment.provider.slowdown
         cache = environment.cache
-        rollout = Rollout(of: files, in: after)
+        rollout = Rollout(of: [], in: profile)
     }
 
     package var summary: String {
-        rollout.isEmpty
+        if let section { return "the section \"\(section)\"" }
+        return rollout.isEmpty
             ? "nothing, since none of these files is deployed to production"
             : rollout.names.joined(separator: ", ")
     }
@@ -208,7 +190,7 @@ package struct ProfileChange: AppliedChange {
         origins.installed = try installed.atBuild()
         origins.newlyInstalled = try installed.sinceRestore().subtracting(origins.installed)
         origins.inRepository = before.digests(sharedWith: first)
-        origins.ofTheBase = before.foldersOfTheBase
+        origins.ofTheBase = before.foldersOfTheBase + before.unitsOfTheBase
         origins.drilled = Targets(joining: before.cases.map(\.targets))
         return origins
     }
@@ -232,12 +214,16 @@ extension ManifestProfile {
     /// - Parameters:
     ///   - place: The profile's folder, relative to the project.
     ///   - prefix: Comes before the name of its manifest in errors.
-    package func counterpart(in copy: Checkout, at place: String, called prefix: String = "") throws -> Self {
+    ///   - clones: By the name of a seeded clone, a folder to take in its place.
+    package func counterpart(
+        in copy: Checkout, at place: String, called prefix: String = "", clones: [String: String] = [:]
+    ) throws -> Self {
         let other = try ProfileManifest(
             folder: "\(copy.path)/\(place)", name: "\(prefix)\(place)/\(ProfileManifest.fileName)")
         return try ManifestProfile(
-            name: name, manifest: other, collections: copy.ansibleCollections, original: manifest.files.folder
-        )
+            name: name, manifest: other, collections: copy.ansibleCollections,
+            original: manifest.files.folder,
+            clones: clones)
     }
 
     /// The same as the base of a change that leads to another profile.

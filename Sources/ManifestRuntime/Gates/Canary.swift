@@ -6,6 +6,8 @@ import Runbooks
 import StrictYAML
 
 /// The gate `Canary`: a runbook for a new app is followed, and the app's chain of names is checked link by link.
+///
+/// The section is also judged as a change, so it must not harm the other apps.
 struct Canary: GateComponent {
     static let summary = "a new app works, link by link"
 
@@ -16,6 +18,8 @@ struct Canary: GateComponent {
     private let within: Duration
     /// The links in their order; each may rely on those before it.
     let links: [(name: String, probe: any Probe)]
+
+    var changingSection: String? { title }
 
     init(_ node: YAMLNode, _ components: Components) throws {
         let keys = try node.mapping(keys: ["runbook", "section", "stepTimeout", "within", "links"])

@@ -10,6 +10,8 @@ protocol GateComponent: Sendable {
     static var judgesDrift: Bool { get }
     /// Files and folders of the profile that only it reads, so that their edits need no new checkpoint.
     var plannedOnly: [String] { get }
+    /// The title of the section with which it changes the lab, and which is judged as a change; nil if it has none.
+    var changingSection: String? { get }
 
     init(_ node: YAMLNode, _ components: Components) throws
 
@@ -20,6 +22,7 @@ protocol GateComponent: Sendable {
 extension GateComponent {
     static var judgesDrift: Bool { false }
     var plannedOnly: [String] { [] }
+    var changingSection: String? { nil }
 }
 
 extension Components {

@@ -171,10 +171,17 @@ package struct ManifestProfile: DownloadingProfile {
 
     package var gates: [FidelityGate] {
         manifest.gates.compactMap { entry in
-            gateComponents[entry.key].map { gate in
-                FidelityGate(
+            gateComponents[entry.key].map { gate -> FidelityGate in
+                var made = FidelityGate(
                     name: entry.key, summary: type(of: gate).summary, judgesDrift: type(of: gate).judgesDrift
                 ) { try await gate.check($0, of: self, in: testbed(in: $0.system.sandbox)) }
+                if let title = gate.changingSection {
+                    made.change = { environment in
+                        let change = ProfileChange(following: title, in: self, environment: environment)
+                        return (change, change.before)
+                    }
+                }
+                return made
             }
         }
     }

@@ -104,7 +104,7 @@ struct CasePage {
         section = verdict.section.map { "\u{201C}\($0.title)\u{201D}, line \($0.line)" } ?? "not known"
         fault = Self.fault(one.fault)
         isDrill = verdict.kind == nil
-        hasClients = verdict.kind != .gate
+        hasClients = verdict.hasClients
         base = verdict.base.map { String($0.prefix(12)) }
         checks = (verdict.checks ?? []).map {
             CheckRow(check: $0.name, result: $0.holds ? "passed" : "failed", seen: $0.seen)

@@ -15,8 +15,8 @@ struct Apply: AsyncParsableCommand {
             Settings and programs may change, but no data may be lost. The lab must stay healthy, its scheduled \
             jobs must still save what they saved, and it must survive a reboot. docs/changes.md has the details.
 
-            In a clone that the profile seeds, it applies that clone's change. A change of planned-only roots \
-            is only planned, and starts no machine.
+            If the lab has several repositories, run it in any of them. It applies that one's change, and the \
+            uncommitted edits of the others. A change of planned-only roots is only planned, and starts no machine.
 
             The gate counts the verdict if everything was committed, and the gate uses the same base.
 

@@ -7,7 +7,7 @@ import JobWatching
 import Judges
 import Machines
 
-/// The change of the repository here, ready to be applied: the project's, or that of a clone which the profile seeds.
+/// The change of the repository here and the uncommitted edits of the lab's other repositories, ready to be applied.
 struct Rehearsal {
     enum Outcome {
         case passed, notPassed
@@ -35,54 +35,36 @@ struct Rehearsal {
     var variants: [Verdict.ChangeVariant?] = [nil]
     /// Whether the lab with the change is built in the background, as the base of the next change.
     var buildsNextBase = false
-    private let revision: BaseRevision
-    /// The project whose lab the change is applied to.
-    private let projectBefore: Checkout
+    private let bases: LabRevisions
 
-    /// Checks the base out; ``remove()`` must follow.
+    /// Checks the bases out; ``remove()`` must follow.
     init(in environment: DrillEnvironment, since base: String, mayDiffer: [String]) throws {
         let profile = try environment.profileForChanges()
         let here = try? WorkingTree.top(around: FileManager.default.currentDirectoryPath)
-        let clone = profile.profileFiles.clones.first { $0.tree.folder == here }
-        if clone == nil, let here, FileManager.default.fileExists(atPath: "\(here)/\(ProjectLink.file)") {
-            throw DrillError(
-                "profile \(profile.name) does not seed \(here)",
-                next: "name it in a `git` step of `provision`, with `schema: 2`")
-        }
-        let revision = try BaseRevision(
-            base, of: clone.map { Checkout(path: $0.tree.folder) } ?? environment.checkout)
+        let bases = try LabRevisions(of: profile, in: environment.checkout, since: base, here: here)
         do {
-            change =
-                try clone.map {
-                    try ProfileChange(of: $0, in: profile, environment: environment, since: revision)
-                }
-                ?? ProfileChange(of: profile, in: environment, since: revision)
+            change = try ProfileChange(of: profile, in: environment, since: bases)
         } catch {
-            revision.remove()
+            bases.remove()
             throw error
         }
         change.mayDiffer = mayDiffer
         var declaring = environment
         declaring.mayDiffer = mayDiffer
         self.environment = declaring
-        self.revision = revision
-        projectBefore = clone == nil ? revision.checkout : environment.checkout
+        self.bases = bases
     }
 
     /// The change, if it needs no machines.
     private var planned: PlannedChange? {
-        let project = environment.checkout
-        let collections = project.relativePath(of: project.ansibleCollections)
-        guard firstDrill == nil, !revision.changed.contains(where: { $0.lies(in: [collections]) }) else {
-            return nil
-        }
+        guard firstDrill == nil, !bases.hasOtherCollections else { return nil }
         return environment.manifestProfile.flatMap { PlannedChange(change, to: $0) }
     }
 
     /// The lab as the base has it.
     func base() throws -> DrillEnvironment {
         try DrillEnvironment(
-            checkout: projectBefore, profile: change.before,
+            checkout: bases.project?.checkout ?? environment.checkout, profile: change.before,
             provider: planned == nil ? environment.provider : NoMachines(),
             say: environment.say)
     }
@@ -92,7 +74,7 @@ struct Rehearsal {
     /// - Parameter beside: Work that is done meanwhile, and is given up if the change fails.
     func run(beside: @escaping @Sendable () async -> Void = {}) async throws -> Outcome {
         let shown = change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
-        tell("changed since \(revision.commit.prefix(12)): \(shown.joined(separator: ", "))")
+        tell("changed since \(bases.commit.prefix(12)): \(shown.joined(separator: ", "))")
         let lab = try base()
         let first = try firstDrill.map { try Self.firstCase(of: $0, in: lab) }
         let runner = Runner(Selection.Chosen(), in: environment)
@@ -156,5 +138,5 @@ struct Rehearsal {
         return one
     }
 
-    func remove() { revision.remove() }
+    func remove() { bases.remove() }
 }

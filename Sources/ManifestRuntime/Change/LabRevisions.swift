@@ -1,0 +1,103 @@
+package import DrillManifest
+import Foundation
+
+/// The repositories of a lab as they were before a change, each checked out beside its working tree.
+///
+/// The user names the base of the repository that he is in. Of each other one, the uncommitted edits are part of the change.
+/// That makes its verdict one of a dirty tree, so the gate never takes such a mix for the change of one repository.
+package struct LabRevisions: Sendable {
+    /// The commit that the user has named.
+    package private(set) var commit = ""
+    /// The project's base; nil if the project is taken as it is.
+    package private(set) var project: BaseRevision?
+    /// The bases of the clones that have changed, by their names.
+    private(set) var clones: [String: BaseRevision] = [:]
+    /// The files that differ, relative to the profile's files.
+    package private(set) var files: [String] = []
+    /// Whether the Ansible collection of the guard differs.
+    package private(set) var hasOtherCollections = false
+
+    /// Checks the bases out; ``remove()`` must follow.
+    ///
+    /// - Parameter here: The top folder of the repository that the user is in, whose base is `base`.
+    /// - Throws: `DrillError` if there is no such base, or if nothing differs.
+    package init(of profile: ManifestProfile, in checkout: Checkout, since base: String, here: String?) throws
+    {
+        let all = profile.profileFiles.clones
+        let own = all.first { $0.tree.folder == here }
+        if own == nil, let here, here != (try? WorkingTree.top(around: checkout.path)),
+            FileManager.default.fileExists(atPath: "\(here)/\(ProjectLink.file)")
+        {
+            throw DrillError(
+                "profile \(profile.name) does not seed \(here)",
+                next:
+                    "name it under `gitops.repositories`, or in a `git` step of `provision` with `schema: 2`")
+        }
+        do {
+            try addProject(checkout, of: profile, since: own == nil ? base : nil)
+            for clone in all { try add(clone, since: clone.seed.name == own?.seed.name ? base : nil) }
+        } catch {
+            remove()
+            throw error
+        }
+        guard files.isEmpty, !hasOtherCollections else { return }
+        remove()
+        let place = own?.tree.folder ?? "profile \(profile.name)"
+        let others = all.isEmpty ? "" : ", and the lab's other repositories have no uncommitted edits"
+        let inClone = all.isEmpty ? "" : "; to apply the commits of another repository, do that there"
+        throw DrillError(
+            "no file of \(place) differs from \(commit.prefix(12))\(others)",
+            next: "edit one, or use --base to name the revision that production runs\(inClone)")
+    }
+
+    /// Removes the copies.
+    package func remove() {
+        project?.remove()
+        for clone in clones.values { clone.remove() }
+    }
+
+    /// - Parameter base: Nil if the user is in another repository.
+    private mutating func addProject(_ checkout: Checkout, of profile: ManifestProfile, since base: String?)
+        throws
+    {
+        guard base != nil || Self.hasEdits(checkout.path) else { return }
+        let revision = try BaseRevision(base ?? "HEAD", of: checkout)
+        let manifest = "\(checkout.relativePath(of: profile.folder))/\(ProfileManifest.fileName)"
+        guard FileManager.default.fileExists(atPath: "\(revision.checkout.path)/\(manifest)") else {
+            revision.remove()
+            guard base != nil else { return }
+            throw DrillError(
+                "\(revision.commit.prefix(12)) has no profile \(profile.name), so there is no lab to apply a change to",
+                next: "commit the profile first, or name a later commit with --base")
+        }
+        project = revision
+        if base != nil { commit = revision.commit }
+        func changed(below folder: String) -> [String] {
+            revision.changed.compactMap { file in
+                let path = "\(checkout.path)/\(file)"
+                return path.hasPrefix("\(folder)/") ? String(path.dropFirst(folder.count + 1)) : nil
+            }
+        }
+        files += changed(below: profile.manifest.files.folder)
+        hasOtherCollections = !changed(below: checkout.ansibleCollections).isEmpty
+    }
+
+    /// - Parameter base: Nil if the user is in another repository.
+    private mutating func add(_ clone: ProfileFiles.Clone, since base: String?) throws {
+        guard base != nil || Self.hasEdits(clone.tree.folder) else { return }
+        let revision = try BaseRevision(base ?? "HEAD", of: Checkout(path: clone.tree.folder))
+        if base != nil { commit = revision.commit }
+        // The link that `drillctl init` has written is no change, also before it is committed.
+        let hadLink = FileManager.default.fileExists(atPath: "\(revision.checkout.path)/\(ProjectLink.file)")
+        let changed = revision.changed.filter { hadLink || $0 != ProjectLink.file }
+        guard !changed.isEmpty else { return revision.remove() }
+        clones[clone.seed.name] = revision
+        files += changed.map { "\(clone.seed.place)/\($0)" }
+    }
+
+    /// Whether a repository has a commit, and its working tree may differ from it.
+    private static func hasEdits(_ folder: String) -> Bool {
+        Git(in: folder).answer(["rev-parse", "--verify", "HEAD"]) != nil
+            && WorkingTree.committedContent(of: folder) == nil
+    }
+}
