@@ -78,8 +78,6 @@ wanted=(
     openssh-client openssl ansible-core python3 curl jq make rsync debian-archive-keyring gpg
     # the sandbox's resolver; this package has the program and no service
     dnsmasq-base
-    # to tell when a cron job fires
-    python3-croniter
     # to show what it did
     strace
     # to check runbooks

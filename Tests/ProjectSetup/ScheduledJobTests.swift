@@ -11,13 +11,13 @@ struct ScheduledJobTests {
         #expect(ScheduledJob.night(of: jobs).map(\.name) == ["upload", "dump", "copy", "pack", "upload"])
     }
 
-    private func jobs(_ schedules: [String]) async throws -> [ScheduledJob] {
+    private func jobs(_ schedules: [String], on machine: String? = "box") async throws -> [ScheduledJob] {
         try await ScheduledJob.withTimetables(
-            schedules.map { ScheduledJob(.init(name: "a", time: "", schedule: $0), on: nil) })
+            schedules.map { ScheduledJob(.init(name: "a", time: "", schedule: $0), on: machine) })
     }
 
     @Test(arguments: [
-        (["@daily"], 24), (["@hourly"], 1), (["0 8-18 ? * *"], 14), (["0 4 * * mon-fri"], 72),
+        (["@daily"], 24), (["@hourly"], 1), (["0 8-18 * * *"], 14), (["0 4 * * mon-fri"], 72),
         (["@monthly"], 744), (["0 0 1 4 *"], 8760), (["0 4 1-31 * 1"], 24), (["0 4 */2 * 1"], 504),
         (["0 4 * * 0", "0 4 * * 1-6"], 24), (["0 4 * * *", "0 16 * * *"], 12),
     ])
@@ -25,6 +25,20 @@ struct ScheduledJobTests {
         async throws
     {
         #expect(ScheduledJob.longestPause(of: try await jobs(schedules)) == Double(hours) * 3600)
+    }
+
+    @Test(arguments: [("0 4 */2 * 1", 48), ("0 8-18 ? * *", 14), ("@every 24h", 24), ("TZ=UTC @weekly", 168)])
+    func `a CronJob's schedule is read as Kubernetes reads it`(schedule: String, hours: Int) async throws {
+        let found = try await jobs([schedule], on: nil)
+        try found[0].checkSchedule()
+        #expect(ScheduledJob.longestPause(of: found) == Double(hours) * 3600)
+    }
+
+    @Test(arguments: [("0 4 * * mon-sun", "no day"), ("0 22-2 * * *", "no time of day")])
+    func `a range that runs backwards never fires`(schedule: String, words: String) async throws {
+        let job = try await jobs([schedule])[0]
+        let error = #expect(throws: (any Error).self) { try job.checkSchedule() }
+        #expect(error.map { "\($0)" }?.contains("\(words) matches `\(schedule)`; a range") == true)
     }
 
     @Test func `a date that does not exist and a schedule that cannot be read are named`() async throws {

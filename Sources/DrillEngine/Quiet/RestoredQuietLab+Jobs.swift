@@ -46,8 +46,7 @@ extension RestoredQuietLab {
             // A job may fail once by chance. If that were cached, the job would count as always broken, and a change
             // that really breaks it would pass. But a job that the scheduler never starts fails every time.
             let mayHaveFailedByChance = job.failure != nil && job.neverRuns != true
-            // A job's schedule cannot be read without python3-croniter. If that failure were cached, it would remain
-            // even after the user has installed the package.
+            // The host reads the schedules, and that too may fail by chance.
             let hasUnreadSchedule = job.unreadSchedule != nil
             return !mayHaveFailedByChance && !hasUnreadSchedule
         }

@@ -86,23 +86,28 @@ package struct ScheduledJob {
 
     /// Adds the times of the jobs that have a schedule of cron; systemd has given those of the timers.
     static func withTimetables(_ jobs: [ScheduledJob]) async throws -> [ScheduledJob] {
-        var known: [String: Timetable] = [:]
-        var problem = "the cron library cannot read it"
+        var known: [Timetable.Scheduler: [String: Timetable]] = [:]
+        var problem = "it cannot be read"
         do {
-            known = try await Timetable.of(cronSchedules: Set(jobs.compactMap(\.listed?.schedule)))
+            for scheduler in Timetable.Scheduler.allCases {
+                let schedules = jobs.filter { $0.scheduler == scheduler }.compactMap(\.listed?.schedule)
+                known[scheduler] = try await Timetable.of(Set(schedules), for: scheduler)
+            }
         } catch  where !Task.isCancelled {
             problem = "\(error)"
         }
         return jobs.map { job in
             guard let schedule = job.listed?.schedule else { return job }
+            let timetable = known[job.scheduler]?[schedule]
             var timed = job
-            timed.listed?.timetables = known[schedule].map { [$0] }
-            if known[schedule] == nil {
-                timed.unreadSchedule = "its schedule is `\(schedule)`, and \(problem)"
-            }
+            timed.listed?.timetables = timetable.map { [$0] }
+            if timetable == nil { timed.unreadSchedule = "its schedule is `\(schedule)`, and \(problem)" }
             return timed
         }
     }
+
+    /// The program that reads its schedule; only a CronJob has no machine.
+    private var scheduler: Timetable.Scheduler { command.machine == nil ? .kubernetes : .cron }
 
     /// The longest time in which none of some jobs starts, in seconds; nil if that is not known.
     static func longestPause(of jobs: [ScheduledJob]) -> Double? {
@@ -112,10 +117,11 @@ package struct ScheduledJob {
         return listed.compactMap(\.interval).reduce(byCalendar, min)
     }
 
-    /// Throws what its scheduler cannot say: that its date does not exist, as 30 February does not.
+    /// Throws what its scheduler cannot say: that its time never comes, as 30 February does not.
     func checkSchedule() throws(NotYet) {
-        guard let schedule = listed?.schedule, listed?.timetables?.first?.days.isEmpty == true else { return }
-        var error = NotYet("no day matches `\(schedule)`")
+        guard let schedule = listed?.schedule, let why = listed?.timetables?.first?.whyNeverFires(schedule)
+        else { return }
+        var error = NotYet(why)
         error.exit = JobNeverRuns.status
         throw error
     }

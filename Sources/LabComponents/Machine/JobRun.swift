@@ -42,12 +42,11 @@ package struct JobRun: Action, Component {
         let name = "\(summary) on \(target)"
         let printed = try await testbed.runJob(
             name, by: Self.script(starting: job), on: target, timeout: timeout)
-        // Only a day and a month together can name a date that does not exist.
         let fields = printed.split(whereSeparator: \.isWhitespace)
-        guard fields.count == 5, fields[2] != "*", fields[3] != "*" else { return }
+        guard fields.count == 5 else { return }
         let schedule = fields.joined(separator: " ")
-        if try await Timetable.of(cronSchedules: [schedule])[schedule]?.days.isEmpty == true {
-            throw JobNeverRuns(name, because: "no day matches `\(schedule)`")
+        if let why = try await Timetable.of([schedule], for: .cron)[schedule]?.whyNeverFires(schedule) {
+            throw JobNeverRuns(name, because: why)
         }
     }
 }

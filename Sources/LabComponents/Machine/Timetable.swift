@@ -4,27 +4,45 @@ import Foundation
 
 /// When a schedule fires in three fixed years, so that no verdict depends on today's date.
 package struct Timetable: Decodable, Sendable {
+    /// The programs that read cron's five fields, each in its own way.
+    package enum Scheduler: String, Sendable, CaseIterable {
+        case cron, kubernetes
+    }
+
     /// As in `cron_times.py` and `timers.py`.
     private static let dayCount = 3 * 365
     private static let minutesPerDay = 24 * 60
 
     /// Counted from the first day of those years.
-    package let days: Set<Int>
+    let days: Set<Int>
     /// The minutes since midnight at which it fires on each of those days.
     let minutes: [Int]
+    /// The seconds between two runs, if it has no calendar, as with `@every 24h`.
+    let interval: Double?
 
-    /// Asks the host's cron library; a schedule that it cannot read is left out.
-    package static func of(cronSchedules schedules: Set<String>) async throws -> [String: Timetable] {
+    /// Reads schedules as their scheduler does; one that it would refuse is left out.
+    package static func of(_ schedules: Set<String>, for scheduler: Scheduler) async throws -> [String:
+        Timetable]
+    {
         guard !schedules.isEmpty else { return [:] }
         let program = Python.Components.cron_times
         let result = try await HostCommand.run(
-            ["/usr/bin/python3", "-I", "-c", program] + schedules, deadline: .seconds(120),
+            ["/usr/bin/python3", "-I", "-c", program, scheduler.rawValue] + schedules,
+            deadline: .seconds(120),
             outputLimit: 64 << 20)
         guard result.succeeded else {
             throw DrillError(
-                String(result.errorText.split(separator: "\n").last ?? "the cron library has failed"))
+                String(result.errorText.split(separator: "\n").last ?? "the reader of schedules has failed"))
         }
         return try JSONDecoder().decode([String: Timetable].self, from: Data(result.text.utf8))
+    }
+
+    /// Says why a schedule with this timetable never fires; nil if it does fire.
+    package func whyNeverFires(_ schedule: String) -> String? {
+        guard interval == nil, days.isEmpty || minutes.isEmpty else { return nil }
+        let hint =
+            schedule.contains("-") ? "; a range that runs backwards is empty, and `sun` is the first day" : ""
+        return "no \(days.isEmpty ? "day" : "time of day") matches `\(schedule)`\(hint)"
     }
 
     /// The longest time in which none of them fires, in seconds.
@@ -46,6 +64,7 @@ package struct Timetable: Decodable, Sendable {
             longest = max(longest, day * minutesPerDay + span.lowerBound - previous)
             previous = day * minutesPerDay + span.upperBound
         }
-        return 60 * Double(max(longest, dayCount * minutesPerDay - previous))
+        let byCalendar = 60 * Double(max(longest, dayCount * minutesPerDay - previous))
+        return timetables.compactMap(\.interval).reduce(byCalendar, min)
     }
 }
