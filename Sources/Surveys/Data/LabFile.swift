@@ -185,5 +185,7 @@ extension LabSurvey.Item {
 
 extension String {
     /// Whether this path is equal to a folder, or is inside that folder.
-    package func isAt(_ folder: String) -> Bool { self == folder || hasPrefix(folder + "/") }
+    package func isAt(_ folder: String) -> Bool {
+        self == folder || hasPrefix(folder.hasSuffix("/") ? folder : folder + "/")
+    }
 }
