@@ -158,16 +158,18 @@ package enum Ruling {
     /// Sorts the objections so that the most useful comes first.
     ///
     /// Lost data and wrong answers come first, because they often explain why the lab is not healthy. Data that the
-    /// survey could not see comes last.
+    /// survey could not see comes late. What was not applied comes last, because a person can approve that at the gate.
+    /// So this cause must mean that nothing else is wrong.
     private static func ranked(_ objections: [Objection], in judged: JudgedCase) -> [Objection] {
         let isLossCertain = isDataLossCertain(in: judged)
-        /// Returns the sort position of an objection: 0 is first, and 2 is last.
+        /// Returns the sort position of an objection: 0 is first, and 3 is last.
         func rank(_ objection: Objection) -> Int {
             switch objection.cause {
             case .answers: 0
             // Data may only seem lost because its server is down. It then gets no priority.
             case .survey: isLossCertain ? 0 : 1
             case .notSeen: 2
+            case .notApplied: 3
             default: 1
             }
         }

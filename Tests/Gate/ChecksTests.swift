@@ -33,13 +33,14 @@ struct ChecksTests {
     /// The decision on an added line, with all drills passed.
     private func decide(
         _ path: String, by configuration: GateConfiguration, checks: [ProvenVerdict],
-        asked: Set<ChangeClass> = []
+        asked: Set<ChangeClass> = [], isApproved: Bool = false
     ) throws -> Decision {
         let drills = try Facts(configuration: configuration).verdicts("after", touching: [path], sections: "")
         var gate = PromotionGate(
             configuration: configuration, verdicts: drills + checks, requiresSignature: false, asked: asked,
             now: Facts.now
         ) { Facts.materials($0, touching: [path], sections: "") }
+        gate.isOutcomeApproved = isApproved
         gate.profiles = ["lab": ProfileDigests(head: Self.files, base: "base")]
         return try gate.decide(
             ChangeDiff(
@@ -266,6 +267,48 @@ struct ChecksTests {
         #expect(
             decision.drills.flatMap(\.missing).flatMap(\.obstacles).map(\.remedy)
                 == (reason == nil ? [] : [.approval]))
+    }
+
+    private static func unproven(leavingOut part: String, appliesNothing: Bool? = nil) -> ProvenVerdict {
+        passed("Apply") {
+            $0.result = .unproven
+            $0.cause = .notApplied
+            $0.warnings = ["A job runs less often."]
+            $0.change = Verdict.ChangeReport()
+            $0.change?.notApplied = [.init(part, because: "the lab leaves it out")]
+            $0.change?.appliesNothing = appliesNothing
+        }
+    }
+
+    @Test(arguments: ["site.yml", "NetworkPolicy shop/only-web"])
+    func `a change that was applied in part is accepted with an approval of the rest`(part: String) throws {
+        let configuration = try Self.configuration("{lab: {vault: [Apply]}}")
+        let checks = [Self.unproven(leavingOut: part)]
+        let refused = try decide(Self.play, by: configuration, checks: checks)
+        #expect(
+            !refused.isAccepted && refused.drills.flatMap(\.toApprove) == ["\(part) could not be applied"])
+        let approved = try decide(Self.play, by: configuration, checks: checks, isApproved: true)
+        #expect(approved.isAccepted)
+        #expect(approved.drills.flatMap(\.cases).flatMap(\.warnings) == ["A job runs less often."])
+    }
+
+    @Test func `no approval replaces a check that could not be made`() throws {
+        let configuration = try Self.configuration("{lab: {vault: [Apply]}}")
+        var unchecked = Self.unproven(leavingOut: "site.yml")
+        unchecked.cause = .notSeen
+        var unnamed = Self.unproven(leavingOut: "site.yml")
+        unnamed.change?.notApplied = []
+        for verdict in [unchecked, unnamed] {
+            #expect(try !decide(Self.play, by: configuration, checks: [verdict], isApproved: true).isAccepted)
+        }
+    }
+
+    @Test(arguments: [true, nil])
+    func `the variants are left out only if nothing was applied`(appliesNothing: Bool?) throws {
+        let configuration = try Self.configuration("{lab: {vault: [Apply]}}\nbadNightMustPass: [Apply]")
+        let checks = [Self.unproven(leavingOut: "site.yml", appliesNothing: appliesNothing)]
+        let decision = try decide(Self.play, by: configuration, checks: checks, isApproved: true)
+        #expect(decision.drills.flatMap(\.missing).count == (appliesNothing == true ? 0 : 2))
     }
 
     @Test(arguments: [true, false])

@@ -82,6 +82,10 @@ extension Verdict {
         /// The entries that were given with `--may-differ`.
         package var mayDiffer: [String] = []
         package var notApplied: [UnappliedFile] = []
+        /// True if no changed file has taken any effect; otherwise absent.
+        package var appliesNothing: Bool?
+        /// For each plan that changes DNS, the digest of those changes; absent if there is no such plan.
+        package var planDigests: [String]?
         /// The drills that restore what it has touched, each with that data.
         package var restoringDrills: [String: [String]] = [:]
         /// Those of the base that restore such data from real backups; absent if there are none.

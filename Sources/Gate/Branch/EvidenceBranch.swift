@@ -112,12 +112,12 @@ struct EvidenceBranch {
         GateError("\(repository.path) is a shallow clone; to fix that, run there: git fetch --unshallow")
     }
 
-    /// Whether any of these keys has approved a digest within the given number of days.
+    /// Whether any of these keys has approved a digest within the given number of days before `now`.
     func approves(_ digest: String, by keys: Set<PublicKey>, withinDays days: Int, of now: Date) -> Bool {
         let maxAge = Double(days) * 86_400
         return seals(by: keys).contains { seal in
-            let age = abs(now.timeIntervalSince(seal.date.date))
-            return seal.approval == digest && age <= maxAge
+            let age = now.timeIntervalSince(seal.date.date)
+            return seal.approval == digest && age >= -Policy.clockTolerance && age <= maxAge
         }
     }
 

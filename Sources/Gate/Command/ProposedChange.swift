@@ -86,7 +86,9 @@ struct ProposedChange {
         let filesWithClass = decision.touches.map(\.path)
         // With `--class`, a check can be required although no file has a class. Then all changed files are approved.
         let files = filesWithClass.isEmpty ? diff.files.map(\.path) : filesWithClass
-        return try approval(of: files, with: outcome)
+        // A plan also depends on other files, such as those of the base. So the planned records are approved too.
+        let plans = Set(decision.drills.flatMap(\.plansToApprove)).sorted()
+        return try approval(of: files, with: outcome + plans)
     }
 
     /// Whether a person has given an approval, either with `--decided` or on the evidence branch.

@@ -6,6 +6,9 @@ import StrictYAML
 
 /// The contents of `.gate/policy.yml`, which says what evidence the gate requires and accepts.
 struct Policy: Sendable {
+    /// How far in the future a verdict or an approval may be dated, since the clocks of two machines may differ.
+    static let clockTolerance: TimeInterval = 3600
+
     /// A temporary permission to count verdicts from a lab that uses a stand-in or can reach outside hosts.
     struct Grant: Sendable {
         /// The value of `component` that marks a permission for the lab to reach hosts outside the sandbox.

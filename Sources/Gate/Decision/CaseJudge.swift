@@ -132,7 +132,7 @@ struct CaseJudge {
         // The case has passed. Copy the details of the accepted verdict, and count the failures with the same inputs.
         let withSameInputs = oldestFirst.filter { $0.materials == requirement.materials }
         let passedOrFailed = withSameInputs.filter { $0.result != .unproven }
-        let acceptedVerdict = passedOrFailed.last { $0.isReliable(requiringSignature: requiresSignature) }
+        let acceptedVerdict = withSameInputs.last { $0.isReliable(requiringSignature: requiresSignature) }
         result.declared = acceptedVerdict?.declared
         result.warnings = acceptedVerdict?.warnings ?? []
         result.earlierFailures = Self.warningAboutFailures(among: passedOrFailed)
@@ -189,10 +189,9 @@ struct CaseJudge {
     /// Returns an obstacle if a verdict has not passed, unless a new run would be useless.
     private func badResult(of verdict: ProvenVerdict) -> Obstacle? {
         if verdict.result == .passed { return nil }
-        // If no changed file could take effect in the lab, a new run of `Apply` would end in the same way. So return no
-        // obstacle here. `PromotionGate.addingApprovals` later asks a person to approve those files.
-        let noFileTookEffect = verdict.cause == .notApplied
-        if noFileTookEffect { return nil }
+        // A new run of `Apply` would leave out the same parts of the change. So return no obstacle here.
+        // `PromotionGate.addingApprovals` later asks a person to approve those parts.
+        if verdict.lacksOnlyUnappliedParts { return nil }
         let result = verdict.result == .failed ? "failed" : "is unproven"
         return .drill("run \(verdict.run) \(result): \(verdict.reason)")
     }

@@ -38,14 +38,12 @@ struct PassJudge {
     /// Explains why a verdict is too old, or is dated in the future; nil if its age is acceptable.
     private func problemWithAge(of verdict: ProvenVerdict) -> String? {
         // A verdict without an end time counts as infinitely old.
-        let ageInDays = now.timeIntervalSince(verdict.finished ?? .distantPast) / 86_400
+        let age = now.timeIntervalSince(verdict.finished ?? .distantPast)
         let maxAgeDays = configuration.policy.maxAgeDays
-        if ageInDays > Double(maxAgeDays) {
+        if age > Double(maxAgeDays) * 86_400 {
             return "is older than the \(maxAgeDays) days that the policy allows"
         }
-        // The clocks of two machines may differ, so a run may end up to an hour in the future.
-        let oneHourInDays = 1.0 / 24
-        return ageInDays < -oneHourInDays ? "ended in the future" : nil
+        return age < -Policy.clockTolerance ? "ended in the future" : nil
     }
 
     /// Returns an obstacle for each stand-in that the verdict should name, but does not.

@@ -43,7 +43,7 @@ extension PromotionGate {
     private func casesRequiredByPolicy(after plain: RequiredDrill.Case) -> [ChangeCase] {
         var required: [ChangeCase] = []
         // If no changed file could take effect in the lab, a bad night has nothing to test.
-        let noFileTookEffect = plain.applied?.cause == .notApplied
+        let noFileTookEffect = plain.applied?.change?.appliesNothing == true
         if configuration.policy.badNightOfApplyMustPass, !noFileTookEffect {
             required += Verdict.ChangeVariant.allCases.map { ChangeCase(variant: $0) }
         }
@@ -116,10 +116,9 @@ extension PromotionGate {
         let jobs = leftoverJobs(after: verdict)
         let hasOldSchema = configuration.profiles[profile]?.version?.judgesChangesBySurvey == false
         guard hasOldSchema else { return (toApprove: untested + jobs, warnings: []) }
-        // A manifest with `schema: 3` or lower has milder rules. A person must approve only if the lab has tested none
-        // of the changed files.
-        let noFileTookEffect = verdict.cause == .notApplied
-        return (toApprove: noFileTookEffect ? untested : [], warnings: jobs)
+        // A manifest with `schema: 3` or lower has milder rules. A person must approve only if those files have
+        // kept the change from passing.
+        return (toApprove: verdict.lacksOnlyUnappliedParts ? untested : [], warnings: jobs)
     }
 
     /// Reports the scheduled jobs that still run after `Apply`, but that a newly built lab does not have.
@@ -253,6 +252,6 @@ extension RequiredDrill.Case {
 extension Verdict.ChangeReport {
     /// The changed files that will reach production, but that had no effect in the lab.
     ///
-    /// An entry without a `reason` is a file that only people or drills read. Production does not get that file.
-    fileprivate var unappliedFiles: [String] { notApplied.filter { $0.reason != nil }.map(\.path) }
+    /// An object that the lab ignores, such as a NetworkPolicy, is listed like a file. An entry without a `reason` is a file that only people or drills read. Production does not get that file.
+    fileprivate var unappliedFiles: [String] { notApplied.filter { $0.reason != nil }.map(\.path).distinct }
 }

@@ -54,4 +54,13 @@ struct RequiredDrill: Sendable {
 
     /// The results that a person must approve, collected from all cases.
     var toApprove: [String] { cases.flatMap(\.toApprove).distinct }
+
+    /// The digests of the DNS changes in the plans whose results a person must approve.
+    ///
+    /// A bad-night variant applies the same change, so its plans need no approval of their own.
+    var plansToApprove: [String] {
+        cases.filter { !$0.toApprove.isEmpty && !$0.isVariant }.flatMap {
+            $0.applied?.change?.planDigests ?? []
+        }
+    }
 }

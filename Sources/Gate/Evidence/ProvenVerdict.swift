@@ -73,6 +73,9 @@ struct ProvenVerdict: Sendable, Equatable {
     /// Whether the verdict comes from a drill, rather than from a check such as `Apply` or `Parity`.
     var isOfDrill: Bool { kind == nil }
 
+    /// Whether the case is unproven only because parts of the change had no effect in the lab, and it names them.
+    var lacksOnlyUnappliedParts: Bool { cause == .notApplied && change?.notApplied.isEmpty == false }
+
     /// Whether the run used a clean working tree, and has a trusted signature if that is required.
     func isReliable(requiringSignature: Bool) -> Bool { !dirty && (isTrusted || !requiringSignature) }
 }

@@ -13,15 +13,14 @@ struct Rehearsal {
         case passed, notPassed
         /// No changed file could take effect, and nothing else is wrong.
         case nothingToApply
-        /// The plays have not run as in production, and nothing else is wrong.
+        /// A part of the change has not taken effect as in production, and nothing else is wrong.
         case notApplied
 
         init(of verdict: Verdict) {
-            let hasMissedPlays = MissedPlays.areAmong(verdict.change?.notApplied ?? [])
             self =
                 switch verdict.cause {
                 case nil: .passed
-                case .notApplied: hasMissedPlays ? .notApplied : .nothingToApply
+                case .notApplied: verdict.change?.appliesNothing == true ? .nothingToApply : .notApplied
                 default: .notPassed
                 }
         }

@@ -70,7 +70,7 @@ struct TwoProfileSite {
     }
 
     /// Stores a passed verdict of `Plan` for profile `cluster`, in which one loss was declared.
-    func plan(declaring loss: String) throws {
+    func plan(declaring loss: String, digests: [String]? = nil) throws {
         let record = try record(of: "cluster")
         var verdict = Verdict(drill: "Plan", case: "the plan")
         verdict.kind = .gate
@@ -81,6 +81,7 @@ struct TwoProfileSite {
         verdict.checks = [.init(name: "plan", holds: true, seen: "1 to update")]
         verdict.change = Verdict.ChangeReport()
         verdict.change?.mayDiffer = [loss]
+        verdict.change?.planDigests = digests
         try store.openRun(record, signedBy: nil).beginCase(verdict, redactor: .none).finish(verdict)
     }
 
