@@ -35,10 +35,13 @@ extension PlanReview {
             }
             verdict.advise("Correct the change.\(other ?? "")")
         }
+        let effects = effects
         guard !effects.isEmpty else { return }
         var change = verdict.change ?? Verdict.ChangeReport()
         change.effects += effects
         change.mayDiffer = (change.mayDiffer + usedDeclarations).distinct
+        let planned = changedRecords + findings.filter { $0.result == .declared }.map(\.description)
+        change.planDigests = (change.planDigests ?? []) + [planned.joined(separator: "\n").utf8.sha256]
         verdict.change = change
     }
 
@@ -49,8 +52,9 @@ extension PlanReview {
                 finding.result == .declared ? .declared : .lost, finding.entry,
                 finding.difference ?? finding.reason)
         }
+        let judgedEntries = Set(judged.map(\.entry))
         let ofRecords = changes.compactMap { change -> Verdict.ChangeReport.Effect? in
-            if change.isDeclared, let entry = change.entry, !judged.map(\.entry).contains(entry) {
+            if change.isDeclared, let entry = change.entry, !judgedEntries.contains(entry) {
                 return .init(.declared, entry, "\(change.action) \(change.address)")
             }
             guard let record = change.record, !change.action.leavesAlone else { return nil }

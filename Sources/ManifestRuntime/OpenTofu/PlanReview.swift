@@ -56,6 +56,8 @@ package struct PlanReview: Sendable {
     package let usedDeclarations: [String]
     /// What the reader should know of how the plan was understood.
     package let notes: [String]
+    /// The old and new forms of the records that it changes, to which an approval is bound.
+    let changedRecords: [String]
 
     /// How many changes and findings are refused.
     package var refusedCount: Int {

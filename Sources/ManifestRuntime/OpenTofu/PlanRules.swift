@@ -46,7 +46,8 @@ package struct PlanRules: Sendable {
         }
         return PlanReview(
             changes: changes, findings: findings, unmatched: unmatched.map(\.text),
-            usedDeclarations: declared.flatMap(declarations).distinct, notes: zone?.notes ?? [])
+            usedDeclarations: declared.flatMap(declarations).distinct, notes: zone?.notes ?? [],
+            changedRecords: zone?.changedRecords ?? [])
     }
 
     private var refusesFaults: Bool { isStrict || !toleratesFaults }

@@ -83,14 +83,22 @@ extension ResourceChange {
     /// The attributes that are read; no other value of a plan is kept.
     enum Key: String, CodingKey, CaseIterable {
         case id, zone, name, type, content, value, hostname, priority, proxied, data, target, settings
+        case status, nameservers
         case flattenCNAME = "flatten_cname"
+        case flattenAllCNAMEs = "flatten_all_cnames"
+        case cnameFlattening = "cname_flattening"
+        case foundationDNS = "foundation_dns"
+        case nameServerSet = "ns_set"
+        case settingID = "setting_id"
+        case zoneMode = "zone_mode"
         case zoneID = "zone_id"
 
         /// The attributes that are read from inside this one.
         fileprivate var inner: [Key] {
             switch self {
             case .data: [.target]
-            case .settings: [.flattenCNAME]
+            case .settings: [.flattenCNAME, .cnameFlattening]
+            case .nameservers: [.type, .nameServerSet]
             default: []
             }
         }
@@ -111,7 +119,9 @@ extension ResourceChange {
                 texts[key] = try? object.decode(String.self, forKey: key)
                 if (try? object.decode(Bool.self, forKey: key)) == true { marked.insert(key) }
             }
-            texts[.priority] = (try? object.decode(Int.self, forKey: .priority)).map(String.init)
+            for key in [Key.priority, .nameServerSet] where object.contains(key) {
+                texts[key] = (try? object.decode(Int.self, forKey: key)).map(String.init)
+            }
             for key in object.allKeys where !key.inner.isEmpty {
                 // Before version 5, the provider has a list with one object.
                 let list = try? object.decode([Fields].self, forKey: key)

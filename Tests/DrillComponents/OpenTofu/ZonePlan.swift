@@ -17,6 +17,8 @@ struct ZonePlan {
 
     var before = working
     var provider = 5
+    /// Further items of `resource_changes`.
+    var others: [[String: Any]] = []
     var rules = PlanRules()
 
     init() {
@@ -38,7 +40,7 @@ struct ZonePlan {
             return ["address": "\(type).\(name)", "type": type, "change": change]
         }
         let json = try JSONSerialization.data(withJSONObject: [
-            "format_version": "1.2", "resource_changes": entries,
+            "format_version": "1.2", "resource_changes": entries + others,
         ])
         return rules.review(try TofuPlan(json: json, name: "plan"))
     }

@@ -27,7 +27,6 @@ struct ZoneTests {
             ], "lookups"
         ),
         (["spf": "\(spf) include:mail.ours.test -all"], "no such record"),
-        (["spf": "\(spf) a:www.ours.test -all"], "proxied host"),
         (["new": "_dmarc TXT v=DMARC1; p=none"], "more than one DMARC"),
         (["dmarc": "_dmarc TXT v=DMARC1 p=rejected"], "does not begin"),
         (["dmarc": "_dmarc TXT v=DMARC1; p=rejected"], "invalid value: p=rejected"),
@@ -36,13 +35,12 @@ struct ZoneTests {
         (["key": "s2._domainkey TXT p=\(Keys.weak)"], "fewer than"),
         (["key": "s2._domainkey TXT anything"], "no key"),
         (["dkim": "s1._domainkey CNAME dkim.example.net proxied"], "proxied"),
-        (["mail": "mail A 192.0.2.1 proxied"], "proxied host"),
+        (["mail": "mail CNAME 1234.cfargotunnel.com proxied"], "behind a tunnel"),
         (["mail": "mail CNAME mx.example.net"], "alias"),
         (["mail": "mail A 192.0.2.300"], "not valid"),
         (["mail": ""], "no such record"),
         (["mx": "@ MX 10 192.0.2.1"], "not a host's name"),
         (["mx": "@ MX 0 ."], "takes no mail"),
-        (["new": "_imaps._tcp SRV www.ours.test"], "proxied host"),
         (["www": ""], "no such record: www.ours.test"),
         (["www": "www CNAME erp.ours.test"], "loop"),
         (["new": "erp TXT hello"], "CNAME beside"),
@@ -67,6 +65,9 @@ struct ZoneTests {
         (["mx": ""], "MX ours.test"),
         (["new": "@ MX 5 mx.example.org"], "MX ours.test"),
         (["mail": "mail A 192.0.2.2"], "address mail.ours.test"),
+        (["mail": "mail A 192.0.2.1 proxied"], "MX ours.test"),
+        (["spf": "\(spf) a:www.ours.test -all"], "SPF ours.test"),
+        (["new": "_imaps._tcp SRV www.ours.test"], "name _imaps._tcp.ours.test"),
         (["spf": "@ TXT v=spf1 ip4:198.51.100.0/24 -all include:example.net"], "SPF ours.test"),
         (["spf": "@ TXT v=spf1 include:example.net ip4:198.51.100.0/25 -all"], "SPF ours.test"),
         (["spf": "@ TXT v=spf1 -ip4:198.51.100.7 include:example.net ip4:198.51.100.0/24"], "SPF ours.test"),
@@ -180,6 +181,33 @@ struct ZoneTests {
         ])
         #expect(repaired.passes && repaired.findings == [])
         #expect(try !plan.review(["spf": ""]).passes)
+    }
+
+    @Test func aMailHostAtTheApexMayBecomeProxied() throws {
+        var plan = ZonePlan()
+        plan.before = ["apex": "@ A 192.0.2.1", "mx": "@ MX 10 ours.test", "spf": "@ TXT v=spf1 a mx -all"]
+        let proxied = ["apex": "@ A 192.0.2.1 proxied"]
+        #expect(
+            try plan.review(proxied).declaration
+                == "--may-differ 'dns: MX ours.test' --may-differ 'dns: SPF ours.test'")
+        plan.before.merge(proxied) { $1 }
+        #expect(try plan.review(["new": "wiki A 192.0.2.9"]).findings == [])
+    }
+
+    @Test func aPlansDigestFollowsTheRecordsThatItChanges() throws {
+        var plan = ZonePlan()
+        plan.rules.mayDiffer = ["dns: MX ours.test"]
+        func digests(_ edits: [String: String]) throws -> [String] {
+            var verdict = Verdict(drill: "Plan", case: "")
+            try plan.review(edits).describe(in: &verdict)
+            return try #require(verdict.change?.planDigests)
+        }
+        let edits = ["mx": "@ MX 10 mx.example.org", "new": "wiki A 192.0.2.9"]
+        let first = try digests(edits)
+        #expect(try digests(edits.merging(["mx": "@ MX 10 mx.exmaple.org"]) { $1 }) != first)
+        #expect(try digests(edits.merging(["new": "wiki A 192.0.2.8"]) { $1 }) != first)
+        plan.before["untouched"] = "shop A 192.0.2.7"
+        #expect(try digests(edits) == first)
     }
 
     @Test func anUnknownValueIsNamed() throws {

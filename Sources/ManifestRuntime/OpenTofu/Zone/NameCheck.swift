@@ -70,8 +70,15 @@ struct NameCheck {
     private mutating func check(mailServer host: String, for topic: ZoneIssue.Topic) {
         let answer = zone.answer(for: host)
         check(target: host, exists: !answer.addresses.isEmpty, for: topic)
-        if answer.route.contains(where: \.isProxied) {
-            add(topic, "it names a proxied host, and Cloudflare's proxy carries no mail", host)
+        guard answer.route.contains(where: \.isProxied) else { return }
+        if topic == .spf {
+            addRisk(topic, "it names a proxied host, so it allows the proxy and not that host", host)
+        } else if answer.name.isWithin("cfargotunnel.com") {
+            add(topic, "it names a host behind a tunnel, which carries no mail", host)
+        } else {
+            // Cloudflare answers with a name of its own, such as `_dc-mx.ID.example.org`, which leads to the origin.
+            addRisk(
+                topic, "it names a proxied host, so mail must bypass the proxy and reach its origin", host)
         }
     }
 
@@ -134,6 +141,11 @@ struct NameCheck {
 
     private mutating func add(_ topic: ZoneIssue.Topic, _ words: String, _ culprit: String? = nil) {
         add(topic, [RecordProblem(words, culprit)])
+    }
+
+    private mutating func addRisk(_ topic: ZoneIssue.Topic, _ words: String, _ culprit: String) {
+        add(topic, words, culprit)
+        faults[faults.count - 1].isRisk = true
     }
 
     private mutating func add(_ topic: ZoneIssue.Topic, _ problems: [RecordProblem]) {

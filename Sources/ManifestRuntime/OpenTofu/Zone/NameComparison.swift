@@ -5,6 +5,8 @@ struct NameComparison {
     let name: String
     let before: Zone
     let after: Zone
+    /// The old address records of this name that served a mail server which the plan keeps.
+    let mailAddresses: [ZoneRecord]
 
     var risks: [ZoneIssue] {
         let ofMail = [otherMailServers, otherAddress, droppedSenders, otherKey, otherPolicy].compactMap(
@@ -29,9 +31,8 @@ struct NameComparison {
     }
 
     private var otherAddress: ZoneIssue? {
-        let servers = before.mailServers.intersection(after.mailServers)
-        let old = servers.flatMap { before.answer(for: $0).addresses }.filter { $0.name == name }
-        guard !old.isEmpty, Set(old.map(\.value)) != Set(after.answer(for: name).addresses.map(\.value))
+        guard !mailAddresses.isEmpty,
+            Set(mailAddresses.map(\.value)) != Set(after.answer(for: name).addresses.map(\.value))
         else { return nil }
         return issue(.address, "this mail server gets other addresses")
     }

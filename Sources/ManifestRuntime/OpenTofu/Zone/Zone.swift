@@ -22,19 +22,21 @@ struct Zone: Sendable {
     let domain: String?
     private var byName: [String: [ZoneRecord]] = [:]
     /// The names for which other name servers answer.
-    private let delegated: [String]
+    private let delegated: Set<String>
 
-    init(of changes: [ResourceChange], _ moment: Moment, domain: String?) {
+    init(of changes: [ResourceChange], _ moment: Moment, domain: String?, flattensAll: Bool) {
         self.domain = domain
-        let all = changes.compactMap { ZoneRecord($0, moment, domain: domain) }
-        delegated = all.filter { $0.type == "NS" && $0.name != domain ?? "@" }.map(\.name)
-        for record in all where record.type == "NS" || !delegated.contains(where: record.name.isWithin) {
+        let all = changes.compactMap { ZoneRecord($0, moment, domain: domain, flattensAll: flattensAll) }
+        delegated = Set(all.filter { $0.type == "NS" && $0.name != domain ?? "@" }.map(\.name))
+        var seen: Set<[String]> = []
+        for record in all where record.type == "NS" || !isDelegated(record.name) {
             // A move to provider 5 forgets each record and imports it again, so the plan has it twice.
-            if !self[record.name].contains(where: record.isSame) {
-                byName[record.name, default: []].append(record)
-            }
+            if let identity = record.identity, !seen.insert(identity).inserted { continue }
+            byName[record.name, default: []].append(record)
         }
     }
+
+    var records: [ZoneRecord] { Array(byName.values.joined()) }
 
     var names: [String] { byName.keys.sorted() }
 
@@ -43,7 +45,7 @@ struct Zone: Sendable {
 
     /// The hosts that its MX records name.
     var mailServers: Set<String> {
-        Set(byName.values.joined().filter { $0.type == "MX" }.compactMap(\.value))
+        Set(records.filter { $0.type == "MX" }.compactMap(\.value))
     }
 
     /// Whether a name is like `www.example.org.example.org`.
@@ -57,7 +59,7 @@ struct Zone: Sendable {
             let isHidden = answer.aliases.contains(where: \.isFlattened)
             answer.records += found.filter { isHidden ? $0.isAddress : !$0.isAlias }
             guard let alias = found.first(where: \.isAlias) else { return answer }
-            answer.isLoop = answer.aliases.contains(where: alias.isSame)
+            answer.isLoop = answer.aliases.contains { $0.address == alias.address }
             guard !answer.isLoop else { return answer }
             answer.aliases.append(alias)
             answer.name = alias.value ?? "(unknown)"
@@ -68,8 +70,12 @@ struct Zone: Sendable {
 
     /// A name with a macro of SPF depends on the sender.
     private func knows(_ name: String) -> Bool {
-        guard !delegated.contains(where: name.isWithin), !name.contains("%") else { return false }
+        guard !isDelegated(name), !name.contains("%") else { return false }
         return domain.map(name.isWithin) ?? (byName[name] != nil)
+    }
+
+    private func isDelegated(_ name: String) -> Bool {
+        !delegated.isEmpty && name.enclosingDomains.contains(where: delegated.contains)
     }
 
     /// A name's own records, or those of the nearest wildcard.

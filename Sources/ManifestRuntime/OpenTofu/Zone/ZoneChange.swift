@@ -7,15 +7,22 @@ struct ZoneChange {
     /// What the reader should know of how the plan was understood.
     private(set) var notes: [String] = []
     private let records: [ResourceChange]
-    private let oldFaults: [ZoneIssue]
-    private let faults: [ZoneIssue]
+    private let settings: ZoneSettings
+    /// By name, before and after the plan.
+    private let oldFaults: [String: [ZoneIssue]]
+    private let faults: [String: [ZoneIssue]]
+    /// The resources that give the mail servers their addresses.
+    private let mailServerResources: Set<String>
 
     init(of plan: TofuPlan, in zone: ThrowawayZone) {
         records = plan.changes.filter { $0.isRecord && ($0.before ?? $0.after)?[.zoneID] == zone.id }
         let stated = zone.name ?? records.statedDomain
         let domain = stated ?? records.likelyDomain
-        before = Zone(of: records, .before, domain: domain)
-        after = Zone(of: records, .after, domain: domain)
+        settings = ZoneSettings(of: plan, in: zone)
+        let before = Zone(of: records, .before, domain: domain, flattensAll: settings.flattensAll(.before))
+        self.before = before
+        after = Zone(of: records, .after, domain: domain, flattensAll: settings.flattensAll(.after))
+        mailServerResources = Set(before.mailServers.flatMap { before.answer(for: $0).route }.map(\.address))
         oldFaults = before.faults
         faults = after.faults
         if stated == nil, !records.isEmpty {
@@ -27,25 +34,42 @@ struct ZoneChange {
     }
 
     var findings: [DNSFinding] {
-        let risks = before.names.filter { !before.repeatsDomain($0) }
-            .flatMap { NameComparison(name: $0, before: before, after: after).risks }
-        return (faults.map { finding(kind(of: $0), $0) } + risks.map { finding(.risk, $0) } + unknown)
-            .distinct
+        let ofFaults = after.names.flatMap { faults[$0] ?? [] }.compactMap { fault in
+            kind(of: fault).map { finding($0, fault) }
+        }
+        return (ofFaults + risks.map { finding(.risk, $0) } + settings.risks + unknown).distinct
+    }
+
+    private var risks: [ZoneIssue] {
+        let keptServers = before.mailServers.intersection(after.mailServers)
+        let addresses = Dictionary(
+            grouping: keptServers.flatMap { before.answer(for: $0).addresses }, by: \.name)
+        return before.names.filter { !before.repeatsDomain($0) }.flatMap { name in
+            NameComparison(name: name, before: before, after: after, mailAddresses: addresses[name] ?? [])
+                .risks
+        }
+    }
+
+    /// One line for the old and one for the new form of each record that the plan changes, without sensitive values.
+    var changedRecords: [String] {
+        let changed = Set(records.filter { !$0.action.leavesAlone }.map(\.address.text))
+        func lines(_ zone: Zone, as moment: Zone.Moment) -> [String] {
+            zone.records.filter { changed.contains($0.address) }.map { record in
+                "\(moment) \(record.hasSensitiveName ? record.address : record.name) \(record.shown) \(record.isFlattened)"
+            }
+        }
+        return (lines(before, as: .before) + lines(after, as: .after)).sorted()
     }
 
     /// Whether a resource gives a mail server its address.
-    func isMailServer(_ change: ResourceChange) -> Bool {
-        before.mailServers.contains { host in
-            before.answer(for: host).route.contains { $0.address == change.address.text }
-        }
-    }
+    func isMailServer(_ change: ResourceChange) -> Bool { mailServerResources.contains(change.address.text) }
 
     /// Whether taking a mail record away ends a fault, as with the second of two SPF records.
     func isRepair(removing topic: ZoneIssue.Topic, at name: String) -> Bool {
-        func isHere(_ fault: ZoneIssue) -> Bool {
-            fault.name == name && [topic, .name].contains(fault.topic)
+        func hasFault(_ all: [String: [ZoneIssue]]) -> Bool {
+            all[name, default: []].contains { [topic, .name].contains($0.topic) && !$0.isRisk }
         }
-        let isRepaired = oldFaults.contains(where: isHere) && !faults.contains(where: isHere)
+        let isRepaired = hasFault(oldFaults) && !hasFault(faults)
         return isRepaired && (after[name].contains(where: topic.covers) || before.repeatsDomain(name))
     }
 
@@ -55,8 +79,12 @@ struct ZoneChange {
         return "\(topic.rawValue) \(hidden?.address ?? name)"
     }
 
-    private func kind(of fault: ZoneIssue) -> DNSFinding.Kind {
-        if oldFaults.contains(where: fault.isSame) { return .oldFault }
+    /// Nil for a risk that the zone already had.
+    private func kind(of fault: ZoneIssue) -> DNSFinding.Kind? {
+        if oldFaults[fault.name, default: []].contains(where: fault.isSame) {
+            return fault.isRisk ? nil : .oldFault
+        }
+        if fault.isRisk { return .risk }
         // A name that this root has never had may be managed somewhere else.
         if let target = fault.missingTarget, before[target].isEmpty,
             before.answer(for: target).records.isEmpty,
@@ -94,5 +122,7 @@ struct ZoneChange {
 }
 
 extension Zone {
-    fileprivate var faults: [ZoneIssue] { names.flatMap { NameCheck(of: $0, in: self).faults } }
+    fileprivate var faults: [String: [ZoneIssue]] {
+        Dictionary(grouping: names.flatMap { NameCheck(of: $0, in: self).faults }, by: \.name)
+    }
 }

@@ -25,6 +25,8 @@ struct ZoneIssue {
     var sources: [ZoneRecord] = []
     /// A name of the zone that lacks the records which this one needs.
     var missingTarget: String?
+    /// Whether mail may still work, so that a person can declare it.
+    var isRisk = false
 
     func isSame(as other: ZoneIssue) -> Bool {
         (topic, name, problem) == (other.topic, other.name, other.problem)

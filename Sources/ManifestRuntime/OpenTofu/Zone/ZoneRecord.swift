@@ -21,7 +21,7 @@ struct ZoneRecord: Sendable {
     static let judgedTypes = ["A", "AAAA", "CNAME", "MX", "SRV", "TXT"]
 
     /// Nil if the record does not exist then, or if its name or type is unknown until apply.
-    init?(_ change: ResourceChange, _ moment: Zone.Moment, domain: String?) {
+    init?(_ change: ResourceChange, _ moment: Zone.Moment, domain: String?, flattensAll: Bool = false) {
         guard let attributes = change.attributes(moment), let written = attributes[.name],
             let type = attributes[.type]?.uppercased()
         else { return nil }
@@ -32,7 +32,7 @@ struct ZoneRecord: Sendable {
         value = type == "TXT" ? content.map(Self.joined) : content == "@" ? domain ?? "@" : content?.asDomain
         priority = attributes[.priority].flatMap { Int($0) }
         isProxied = attributes.isOn(.proxied)
-        isFlattened = isProxied || attributes.isOn(.flattenCNAME) || name == domain ?? "@"
+        isFlattened = flattensAll || isProxied || attributes.isOn(.flattenCNAME) || name == domain ?? "@"
         hasSensitiveName = change.isSensitive(.name)
         isSensitive = [.name, .type, .content, .value, .target, .priority].contains(where: change.isSensitive)
     }
@@ -55,9 +55,8 @@ struct ZoneRecord: Sendable {
         return parts.compactMap(\.self).joined(separator: " ")
     }
 
-    func isSame(as other: ZoneRecord) -> Bool {
-        value != nil && (name, type, value, priority) == (other.name, other.type, other.value, other.priority)
-    }
+    /// What two equal records have in common; nil if its value is unknown.
+    var identity: [String]? { value.map { [name, type, $0, priority.map(String.init) ?? ""] } }
 
     /// A text as its reader gets it: quoted parts are joined without spaces (RFC 1035, 5.1).
     ///
