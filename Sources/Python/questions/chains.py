@@ -16,6 +16,7 @@ from asking import Asking, Port, in_parallel
 
 PEM = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----")
 VERDICT = re.compile(r"(?m)^Verification(?:: OK| error: (.*))")
+ADDRESS = re.compile(r"[\d.]+")
 # A larger file is a bundle of the public authorities.
 MOST_BYTES = 1 << 15
 
@@ -28,10 +29,18 @@ class Question(NamedTuple):
     checks_name: bool = True
     # If the lab does not have the authority's certificate: how the chain of the base has named it.
     issuer: str | None = None
+    needs_alternative_name: bool = False
 
 
 def signs_itself(certificate: str) -> bool:
     return certificates.decoded(ssl.PEM_cert_to_DER_cert(certificate)).signs_itself
+
+
+def has_alternative_name(certificate: str, like: str) -> bool:
+    """Whether it lists a host name, or else an address. Unlike browsers and Go, OpenSSL also takes the common name."""
+    names = certificates.decoded(ssl.PEM_cert_to_DER_cert(certificate)).names
+    is_address = bool(ADDRESS.fullmatch(like))
+    return any(not name.startswith("CN=") and bool(ADDRESS.fullmatch(name)) == is_address for name in names)
 
 
 def authorities_in(folders: list[str]) -> list[str]:
@@ -72,6 +81,7 @@ def strictest(asking: Asking, question: Question, trusted: str) -> Question | No
     chain, refusal = handshake(asking, question, trusted)
     if not chain or signs_itself(chain[0]):
         return None
+    question = question._replace(needs_alternative_name=has_alternative_name(chain[0], question.name))
     if refusal is None:
         return question
     question = question._replace(checks_name=False)
@@ -95,6 +105,8 @@ def ask_one(asking: Asking, question: Question, trusted: str) -> None:
         refusal = (
             None if question.issuer in map(issuer_of, chain) else "its chain no longer leads to the same authority"
         )
+    if chain and question.needs_alternative_name and not has_alternative_name(chain[0], question.name):
+        refusal = refusal or "it has no alternative name, which browsers and programs in Go need"
     outcome, said = ("broken" if refusal else "works", refusal or "") if chain else ("silent", "none is served")
     name = f"certificate for {question.name} on port {question.number}"
     asking.answer("certificate", Port(question.machine, question.number), name, outcome, said)
