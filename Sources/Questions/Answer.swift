@@ -4,6 +4,8 @@ package struct Answer: Codable, Sendable, Equatable {
     package enum Kind: String, Codable, Sendable, CaseIterable {
         /// What a client without a password may do at a port.
         case stranger
+        /// The middlewares of Traefik that guard a request.
+        case route
         /// The value of a key in a service's settings.
         case key
         /// The databases that a service has open.
@@ -19,6 +21,8 @@ package struct Answer: Codable, Sendable, Equatable {
         case role, paths
         /// An error in a service's log.
         case error
+        /// A UDP port that listens. It is only named, since no question goes to it.
+        case udp
     }
 
     package enum Outcome: String, Codable, Sendable {
@@ -39,13 +43,21 @@ package struct Answer: Codable, Sendable, Equatable {
     package var outcome: Outcome
     /// The answer for people, such as `status 500`.
     var said = ""
-    /// Whether the port is in use, the page is linked, the key was generated, or the error is repeated.
+    /// Whether the port is in use, the page is linked or routed, the key was generated, or the error is repeated.
     var matters = true
     /// The parts of an answer that is a list, such as the rights of a role or the digests of a key.
     var grants: Set<String> = []
     /// The port that was asked, and the service that has answered.
     var port: Int?
     var service: String?
+    /// The host to which a page redirects, if that is not its own.
+    var otherHost: String?
+    /// Whether the Traefik of a built-in base has found a route for a page.
+    var isRouted: Bool?
+    /// What guards the request of a route in the base; ``grants`` has what guards it now.
+    var earlierGuards: Set<String>?
+    /// The service accounts that may log in with a role, as `NAMESPACE/NAME`, where `*` is any text.
+    var accounts: Set<String>?
 
     /// How messages and `mayDiffer` name it.
     package var label: String { "\(place): \(name)" }
@@ -54,6 +66,9 @@ package struct Answer: Codable, Sendable, Equatable {
     package var portLabel: String? { port.map { "\(place): port \($0)" } }
 
     var isTimeout: Bool { outcome == .silent && said.hasSuffix("in time") }
+
+    /// Whether this is a page that a visitor can use, perhaps after a login.
+    var isServedPage: Bool { kind == .page && [.works, .login].contains(outcome) }
 
     /// A log may have many errors, and each other question has one answer.
     var id: String { kind == .error ? "\(label): \(said)" : label }
@@ -98,6 +113,8 @@ extension Answer.Kind {
         case .role: "Vault role"
         case .paths: "Vault path"
         case .error: "log"
+        case .route: "guarded route"
+        case .udp: "UDP port"
         case .key, .port, .certificate, .page: rawValue
         }
     }

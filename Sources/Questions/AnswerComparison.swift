@@ -1,4 +1,5 @@
 import Basics
+import Foundation
 
 /// How a lab's answers differ from those of its base.
 package struct AnswerComparison: Sendable {
@@ -8,10 +9,12 @@ package struct AnswerComparison: Sendable {
 
     private let earlier: [String: Answer]
     private let later: [String: Answer]
+    private let roles: RoleComparison
 
     package init(of answers: Answers, with base: BaseAnswers) {
         earlier = Dictionary(base.steady.map { ($0.id, $0) }) { first, _ in first }
         later = answers.byID
+        roles = RoleComparison(from: earlier, to: later)
         unasked = answers.unasked.filter { gap in base.steady.contains { $0.kind == gap.kind } }
         let incomplete = Set((answers.unasked + base.unasked).map(\.kind))
         let changed = base.steady.flatMap { old in
@@ -19,7 +22,8 @@ package struct AnswerComparison: Sendable {
             return incomplete.contains(old.kind) ? [] : differences(without: old)
         }
         let new = answers.all.filter { !base.seen.contains($0.id) && !incomplete.contains($0.kind) }
-        let all = changed + new.sorted { $0.id < $1.id }.flatMap(differences(ofNew:))
+        let unguarded = answers.all.compactMap(lostGuards)
+        let all = changed + new.sorted { $0.id < $1.id }.flatMap(differences(ofNew:)) + unguarded
         differences = Answer.Kind.allCases.flatMap { kind in all.filter { $0.answer.kind == kind } }
     }
 
@@ -28,12 +32,17 @@ package struct AnswerComparison: Sendable {
         let contrast = "gave \(old.said), and now gives \(new.said)"
         switch new.kind {
         case .port where isLost:
-            return [.init(old.matters ? .lost : .warning, new, "can no longer be reached: \(new.said)")]
+            let isUsed =
+                old.matters || earlier.values.contains { $0.isServedPage && $0.portLabel == old.portLabel }
+            return [.init(isUsed ? .lost : .warning, new, "can no longer be reached: \(new.said)")]
         case .port:
             return old.outcome == .works ? [] : differences(ofNew: new)
         // If a port has closed, that is said once, and not for each page behind it.
         case .page where isBehindOpenPort(new):
-            return Self.weight(ofPage: new, after: old).map { [.init($0, new, contrast)] } ?? []
+            if old.isRouted == true, new.isRouted != true, new.outcome == .missing, new.matters {
+                return [.init(.lost, new, "\(contrast), since no route takes it")]
+            }
+            return weight(ofPage: new, after: old).map { [.init($0, new, contrast)] } ?? []
         case .certificate where isLost && isBehindOpenPort(new):
             return [.init(.lost, new, "is no longer accepted: \(new.said)")]
         case .name where isLost, .recipient where isLost:
@@ -48,7 +57,7 @@ package struct AnswerComparison: Sendable {
             let isGenerated = old.matters || new.matters
             return [.init(isGenerated ? .lost : .warning, new, "has another value")]
         case .role:
-            return rights(from: old.grants, to: new.grants, of: new)
+            return roles.differences(from: old, to: new)
         default:
             return []
         }
@@ -57,7 +66,7 @@ package struct AnswerComparison: Sendable {
     /// What it means that a question has no answer any more; a service or a machine that is gone is left to the survey.
     private func differences(without old: Answer) -> [AnswerDifference] {
         switch old.kind {
-        case .role: rights(from: old.grants, to: [], of: old)
+        case .role: roles.losses(of: old.grants, by: old)
         case .key where old.matters && !isKept(old): [.init(.warning, old, "is no longer in the settings")]
         default: []
         }
@@ -75,7 +84,7 @@ package struct AnswerComparison: Sendable {
             let wasClosed = new.portLabel.flatMap { earlier[$0] }?.outcome == .silent
             return admissions(new.grants, of: new, as: wasClosed ? .opened : .warning)
         case .role:
-            return rights(from: [], to: new.grants, of: new)
+            return roles.differences(from: nil, to: new)
         case .error where new.matters:
             return [.init(.warning, new, "keeps showing a new error: `\(new.said)`")]
         default:
@@ -83,7 +92,35 @@ package struct AnswerComparison: Sendable {
         }
     }
 
-    private static func weight(ofPage new: Answer, after old: Answer) -> AnswerDifference.Weight? {
+    private func lostGuards(of route: Answer) -> AnswerDifference? {
+        guard var lost = route.earlierGuards?.subtracting(route.grants) else { return nil }
+        // If the page itself shows that its login is gone, that is said once.
+        let page = "\(route.place): page \(route.name.trimmingPrefix("route "))"
+        if earlier[page]?.outcome == .login, later[page]?.outcome == .works { lost.remove("a login") }
+        if lost.isEmpty { return nil }
+        return .init(.opened, route, "reaches its app without \(lost.sorted().inWords), unlike in the base")
+    }
+
+    private func weight(ofPage new: Answer, after old: Answer) -> AnswerDifference.Weight? {
+        let ofStatus = Self.weight(ofStatus: new, after: old)
+        guard old.isServedPage, let host = new.otherHost, host != old.otherHost, ofStatus != .opened else {
+            return ofStatus
+        }
+        return isKnown(host) ? .listed : .lost
+    }
+
+    /// Whether the base has sent visitors to this host, or the lab had a site there and still has it.
+    private func isKnown(_ host: String) -> Bool {
+        earlier.values.contains { old in
+            if old.otherHost == host { return true }
+            guard old.isServedPage, let new = later[old.id], new.isServedPage, new.otherHost == nil else {
+                return false
+            }
+            return URL(string: String(old.name.trimmingPrefix("page ")))?.host() == host
+        }
+    }
+
+    private static func weight(ofStatus new: Answer, after old: Answer) -> AnswerDifference.Weight? {
         switch (old.outcome, new.outcome) {
         case (.works, .works): nil
         case (.works, .login), (.works, .limited): .listed
@@ -120,23 +157,5 @@ package struct AnswerComparison: Sendable {
     /// A key may move to another file, or stay as the fallback of a new one.
     private func isKept(_ key: Answer) -> Bool {
         key.grants.isSubset(of: later.values.filter { $0.kind == .key }.flatMap(\.grants))
-    }
-
-    private func rights(from old: Set<String>, to new: Set<String>, of role: Answer) -> [AnswerDifference] {
-        func paths(in answers: [String: Answer]) -> Set<String> {
-            answers.values.first { $0.kind == .paths }?.grants ?? []
-        }
-        let oldPaths = paths(in: earlier)
-        let presentPaths = paths(in: later)
-        let lost = VaultRight.all(in: old.subtracting(new)).filter { presentPaths.contains($0.path) }
-        let gained = VaultRight.all(in: new.subtracting(old))
-        let groups: [(weight: AnswerDifference.Weight, verb: String, rights: [VaultRight])] = [
-            (.warning, "may no longer", lost),
-            (.warning, "may now", gained.filter { oldPaths.contains($0.path) }),
-            (.listed, "may", gained.filter { !oldPaths.contains($0.path) }),
-        ]
-        return groups.filter { !$0.rights.isEmpty }.map { group in
-            .init(group.weight, role, "\(group.verb) \(VaultRight.words(of: group.rights))")
-        }
     }
 }

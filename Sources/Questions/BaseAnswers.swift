@@ -23,14 +23,26 @@ package struct BaseAnswers: Codable, Sendable {
             || steady.contains { old in later[old.id].map { $0.isTimeout != old.isTimeout } == true }
     }
 
+    /// The labels of the questions that have run out of time in each round, although no firewall drops their port.
+    package var timeouts: [String] {
+        let closedPorts = Set(steady.filter { $0.kind == .port && $0.outcome == .silent }.map(\.label))
+        return steady.filter { $0.isTimeout && $0.kind != .port && !closedPorts.contains($0.portLabel ?? "") }
+            .map(\.label)
+    }
+
+    /// Whether a host that is less busy might get more answers.
+    package var hasTimeout: Bool { !timeouts.isEmpty || unasked.contains { $0.reason.hasSuffix("in time") } }
+
     /// Leaves out the answers that another round in the same lab has not repeated.
     package mutating func confirm(by round: Answers) {
         let later = round.byID
         func isRepeated(_ old: Answer) -> Bool {
             later[old.id]?.outcome == old.outcome && later[old.id]?.grants == old.grants
+                && later[old.id]?.otherHost == old.otherHost
         }
-        // The clients of a database come and go.
-        varying += steady.filter { !isRepeated($0) && $0.kind != .database }.map(\.label)
+        // The clients of a database come and go, and so do UDP sockets. A route is compared even if it varies.
+        varying += steady.filter { !isRepeated($0) && ![.database, .udp, .route].contains($0.kind) }.map(
+            \.label)
         steady = steady.filter(isRepeated)
         seen.formUnion(later.keys)
         unasked = (unasked + round.unasked).distinct
@@ -47,7 +59,7 @@ package struct BaseAnswers: Codable, Sendable {
 
     /// What is asked, such as `1 port, 6 pages`; empty if nothing is.
     package var summary: String {
-        let counted = steady.filter { $0.kind != .paths && $0.outcome != .silent }
+        let counted = steady.filter { ![.paths, .udp].contains($0.kind) && $0.outcome != .silent }
         let kinds = Answer.Kind.allCases.map { kind in
             (noun: kind.noun, count: counted.count { $0.kind == kind })
         }
@@ -57,12 +69,25 @@ package struct BaseAnswers: Codable, Sendable {
 
     /// The services that take a connection and were asked nothing else, such as `dovecot on post (143, 993)`.
     package var knownOnlyByPort: [String] {
-        let understood = steady.filter { ![.port, .certificate].contains($0.kind) && $0.outcome != .silent }
-        let understoodPorts = Set(understood.map(\.portLabel))
-        let others = steady.filter {
-            $0.kind == .port && $0.outcome == .works && !understoodPorts.contains($0.portLabel)
+        let understood = steady.filter {
+            ![.port, .certificate, .udp].contains($0.kind) && $0.outcome != .silent
         }
-        let byService = Dictionary(grouping: others) { "\($0.service ?? "a forwarded port") on \($0.place)" }
+        let understoodPorts = Set(understood.map(\.portLabel))
+        return steady.filter {
+            $0.kind == .port && $0.outcome == .works && !understoodPorts.contains($0.portLabel)
+        }.portsByService
+    }
+
+    /// The services with UDP ports that nobody asks, such as `chrony on box (123)`, by their machines.
+    package func udpServices(besides round: Answers) -> [String: [String]] {
+        Dictionary(grouping: (steady + round.all).filter { $0.kind == .udp }, by: \.place)
+            .mapValues(\.portsByService)
+    }
+}
+
+extension [Answer] {
+    fileprivate var portsByService: [String] {
+        let byService = Dictionary(grouping: self) { "\($0.service ?? "a forwarded port") on \($0.place)" }
         return byService.map { service, ports in
             let numbers = ports.compactMap(\.port).distinct.sorted().map(String.init)
             return "\(service) (\(numbers.inWords))"

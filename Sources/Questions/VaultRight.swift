@@ -8,9 +8,9 @@ struct VaultRight {
 
     /// Reads grants such as `read kv/data/erp`; secrets come first, and then the paths that give further rights.
     static func all(in grants: Set<String>) -> [VaultRight] {
-        let pairs = grants.sorted().map { $0.split(separator: " ", maxSplits: 1).map(String.init) }
-        let rights = Dictionary(grouping: pairs) { $0[1] }.map { path, own in
-            VaultRight(path: path, verbs: own.map { $0[0] }.joined(separator: "/"))
+        let rights = Dictionary(grouping: grants.sorted().map { VaultRight($0) }, by: \.path).map {
+            path, own in
+            VaultRight(path: path, verbs: own.map(\.verbs).joined(separator: "/"))
         }
         return rights.sorted { ($0.rank, $0.path) < ($1.rank, $1.path) }
     }
@@ -25,5 +25,13 @@ struct VaultRight {
     private var rank: Int {
         if path.contains("/data/") { return 0 }
         return ["auth/", "identity/", "sys/"].contains(where: path.hasPrefix) ? 1 : 2
+    }
+}
+
+extension VaultRight {
+    /// Reads one grant, such as `read kv/data/erp`.
+    init(_ grant: String) {
+        let words = grant.split(separator: " ", maxSplits: 1)
+        self.init(path: String(words[1]), verbs: String(words[0]))
     }
 }

@@ -3,6 +3,7 @@ import Foundation
 import Testing
 
 @testable import Judges
+@testable import Questions
 
 /// Judges recorded answers and outages again, with declarations, another schema or another host.
 struct AnswersCheckTests {
@@ -49,6 +50,24 @@ struct AnswersCheckTests {
         let warnings =
             try await replay(recording.name) { $0.answers?.rounds.remove(at: leftOut) }.warnings ?? []
         #expect(warnings.contains { $0.contains("new error") } == recording.warns)
+    }
+
+    @Test(arguments: [("household-no-udp", "home", true), ("books-both-renamed", "office", false)])
+    func `a UDP port is named, and warns if the firewall of its machine has changed`(
+        name: String, machine: String, warns: Bool
+    ) async throws {
+        let time = Answer(
+            kind: .udp, place: machine, name: "UDP port 123", outcome: .works, port: 123, service: "chrony")
+        let found = try await replay(name) { record in
+            record.answers?.rounds = (record.answers?.rounds ?? []).map { round in
+                var answers = round.answers
+                answers.all.append(time)
+                return .init(answers, wait: round.wait, isAfterBoot: round.isAfterBoot)
+            }
+        }
+        let service = "chrony on \(machine) (123)"
+        #expect(found.notes?.contains("Nobody asks the UDP ports of these services: \(service).") == true)
+        #expect((found.warnings ?? []).contains { $0.contains("firewall") && $0.contains(service) } == warns)
     }
 
     @Test func `with real backups, no address and no line of a log is shown`() async throws {

@@ -41,11 +41,69 @@ struct AnswerComparisonTests {
         )
     }
 
-    @Test(arguments: [true, false])
-    func `a closed port is named without its pages, and fails only if it was in use`(isUsed: Bool) {
+    @Test(arguments: [
+        (true, Answer.Outcome.missing, true), (false, .works, true), (false, .login, true),
+        (false, .missing, false),
+    ])
+    func `a closed port is named without its pages, and fails if it was in use or had a site`(
+        isUsed: Bool, page: Answer.Outcome, fails: Bool
+    ) {
         let found = differences(
-            [answer(.port, matters: isUsed), answer(.page)], [answer(.port, .silent), answer(.page, .silent)])
-        #expect(found.map(\.weight) == [isUsed ? .lost : .warning])
+            [answer(.port, matters: isUsed), answer(.page, page)],
+            [answer(.port, .silent), answer(.page, .silent)])
+        #expect(found.map(\.weight) == [fails ? .lost : .warning])
+    }
+
+    private func page(_ host: String, _ outcome: Answer.Outcome = .works, to other: String? = nil) -> Answer {
+        var page = answer(.page, outcome)
+        page.name = "page https://\(host)/"
+        page.otherHost = other
+        return page
+    }
+
+    @Test func `a page may redirect only to a host that the base knows`() {
+        let others = [page("www"), page("wiki", .login, to: "sso")]
+        func weights(_ old: Answer, _ new: Answer) -> [AnswerDifference.Weight] {
+            differences(others + [old], others + [new]).map(\.weight)
+        }
+        #expect(weights(page("erp"), page("erp", to: "epr")) == [.lost])
+        #expect(weights(page("erp"), page("erp", .login, to: "epr")) == [.lost])
+        #expect(weights(page("erp", .login, to: "sso"), page("erp", .login, to: "sos")) == [.lost])
+        #expect(weights(page("erp", .login), page("erp", to: "www")) == [.opened])
+        #expect(weights(page("erp"), page("erp", to: "www")) == [.listed])
+        #expect(weights(page("erp"), page("erp", .login, to: "sso")) == [.listed])
+        #expect(weights(page("erp", to: "shop"), page("erp", to: "shop")).isEmpty)
+        let circle = differences([page("a"), page("b")], [page("a", to: "b"), page("b", to: "a")])
+        #expect(circle.map(\.weight) == [.lost, .lost])
+    }
+
+    @Test func `a route may not vanish, even if its app had no page at its path`() {
+        var routed = page("erp", .missing)
+        routed.isRouted = true
+        #expect(differences([routed], [page("erp", .missing)]).map(\.weight) == [.lost])
+        #expect(differences([routed], [routed]).isEmpty)
+    }
+
+    private func route(had: Set<String>, has: Set<String>) -> Answer {
+        Answer(
+            kind: .route, place: "web", name: "route https://erp/", outcome: .works, grants: has,
+            earlierGuards: had)
+    }
+
+    @Test func `a route may gain a guard, and lose none`() {
+        let base = [route(had: ["middleware a"], has: ["middleware a"])]
+        #expect(differences(base, [route(had: ["middleware a"], has: ["middleware a", "a login"])]).isEmpty)
+        for earlier in [base, []] {
+            let found = differences(earlier, [route(had: ["middleware a"], has: ["middleware b"])])
+            #expect(found.map(\.weight) == [.opened])
+            #expect(found.map(\.detail) == ["reaches its app without middleware a, unlike in the base"])
+        }
+    }
+
+    @Test(arguments: [(Answer.Outcome.works, Answer.Kind.page), (.refused, .route)])
+    func `a lost login is reported once`(now: Answer.Outcome, kind: Answer.Kind) {
+        let found = differences([page("erp", .login)], [page("erp", now), route(had: ["a login"], has: [])])
+        #expect(found.map(\.answer.kind) == [kind])
     }
 
     @Test func `an old server may not open to strangers, and a new one warns`() throws {
@@ -67,17 +125,6 @@ struct AnswerComparisonTests {
         #expect(differences([written], [answer(.key, grants: ["b"]), moved]).isEmpty)
     }
 
-    @Test func `a role warns of what it loses, and of old paths that it gains`() {
-        let found = differences(
-            [answer(.paths, grants: ["a", "b", "gone"]), answer(.role, grants: ["read a", "read gone"])],
-            [
-                answer(.paths, grants: ["a", "b", "new"]),
-                answer(.role, grants: ["read b", "update b", "read new"]),
-            ])
-        #expect(found.map(\.detail) == ["may no longer read a", "may now read/update b", "may read new"])
-        #expect(found.map(\.weight) == [.warning, .warning, .listed])
-    }
-
     @Test func `an answer that varies in the base is named, and left out`() {
         var base = BaseAnswers(round([answer(.page)]))
         base.confirm(by: round([answer(.page, .broken)]))
@@ -91,6 +138,20 @@ struct AnswerComparisonTests {
         let base = BaseAnswers(round([answer(.page)]))
         #expect(base.differsByTimeout(from: round([late])))
         #expect(!base.differsByTimeout(from: round([answer(.page, .broken)])))
+    }
+
+    @Test func `a timeout in each round is no answer, unless a firewall drops the port`() {
+        var late = [answer(.page, .silent), answer(.port, .silent)]
+        for index in late.indices { late[index].said = "no answer in time" }
+        let base = BaseAnswers(round([late[0], answer(.port)]))
+        #expect(base.hasTimeout && base.timeouts == ["web: page 80"])
+        #expect(!BaseAnswers(round(late)).hasTimeout)
+    }
+
+    @Test func `a UDP port is named, and does not count as asked`() {
+        let base = BaseAnswers(round([answer(.udp), answer(.port)]))
+        #expect(base.udpServices(besides: Answers()) == ["web": ["nginx on web (80)"]])
+        #expect(base.summary == "1 port" && base.knownOnlyByPort == ["nginx on web (80)"])
     }
 
     @Test func `an error warns if it is new and repeated`() {

@@ -14,7 +14,26 @@ CERTIFICATES = """cd /opt
         by $side-middle middle $side-root "${authority[@]}"
         by $side box $side-middle -addext subjectAltName=DNS:box
     done
-    by renewed box own-middle -addext subjectAltName=DNS:box"""
+    by renewed box own-middle -addext subjectAltName=DNS:box
+    by nameless box own-middle"""
+# PostgreSQL 17 with TLS answers a handshake at once. This gives an older server the same habit.
+DIRECT_TLS = r"""import socket, socketserver, subprocess
+class Front(socketserver.BaseRequestHandler):
+    def handle(self):
+        if self.request.recv(1, socket.MSG_PEEK) == b"\x16":
+            return self.request.recv(4096), self.request.sendall(b"\x16\x03\x03")
+        with socket.create_connection(("127.0.0.1", 5432)) as server:
+            with subprocess.Popen(["cat"], stdin=server, stdout=self.request):
+                subprocess.run(["cat"], stdin=self.request, stdout=server)
+                server.shutdown(socket.SHUT_WR)
+socketserver.ThreadingTCPServer(("", 5433), Front).serve_forever()"""
+REDIRECT = """import http.server
+class Site(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(301)
+        self.send_header("Location", "https://erp.exmaple.lab/")
+        self.end_headers()
+http.server.HTTPServer(("", 80), Site).serve_forever()"""
 
 
 def strangers(machine, port):
@@ -38,6 +57,47 @@ def test_no_more_than_the_stated_number_of_pages_is_asked(machine):
     serve_pages(machine, "".join(f'<a href="a.html?{number}">' for number in range(100)) + "<a href=b.html>")
     pages = machine.outcomes("page")
     assert len(pages) == 40 and "page http://box/b.html" in pages
+
+
+def test_a_redirect_names_its_host(machine):
+    machine.serve(f"exec python3 -c '{REDIRECT}'", until="curl -s localhost")
+    assert machine.ask()["page http://box/"]["otherHost"] == "erp.exmaple.lab"
+
+
+def test_a_udp_server_is_named_and_a_client_is_not(machine):
+    script = """import socket, time
+held = [socket.socket(type=socket.SOCK_DGRAM) for _ in range(3)]
+for one, address in zip(held, [("", 0), ("127.0.0.1", 323), ("", 7007)]):
+    one.bind(address)
+time.sleep(600)"""
+    machine.serve(f"exec python3 -c '{script}'", until="ss -Hlun | grep :7007")
+    answers = machine.step({"step": "overview", "place": "box", "views": {}})["answers"]
+    assert [(one["kind"], one["port"], one["service"]) for one in answers] == [("udp", 7007, "python3")]
+
+
+@pytest.mark.parametrize(
+    ("target", "outcome"),
+    [
+        ("web.home.test", "works"),
+        ("elsewhere.example", "works"),
+        ("wbe.home.test", "missing"),
+        ("mx.home.test", "missing"),
+    ],
+)
+def test_an_alias_must_lead_to_a_record(machine, target, outcome):
+    def outcomes(target):
+        zone = "--auth-server=ns.home.test,lo --auth-zone=home.test --mx-host=mx.home.test,web.home.test"
+        names = f"--host-record=web.home.test,192.0.2.9 --cname=www.home.test,{target}"
+        machine.serve(
+            f"echo $$ >/opt/pid; exec dnsmasq --no-daemon --no-resolv {zone} {names}", until="ss -Hltn | grep :53"
+        )
+        found = machine.outcomes("name")
+        machine.run("kill $(cat /opt/pid); while ss -Hltn | grep :53; do sleep 0.05; done")
+        return [found[f"name www.home.test (A over {transport})"] for transport in ("UDP", "TCP")]
+
+    machine.run("echo www.home.test >/etc/mailname")
+    assert outcomes("web.home.test") == ["works"] * 2
+    assert outcomes(target) == [outcome] * 2
 
 
 def test_a_name_is_asked_over_both_transports(machine):
@@ -65,6 +125,7 @@ def test_a_certificate_must_lead_to_the_same_authority(machine, has_root):
 
     machine.run(CERTIFICATES + "; cp own-root.crt /safe/ca.pem" * has_root)
     assert outcome("own", "own-middle") == outcome("renewed", "own-middle") == "works"
+    assert outcome("nameless", "own-middle") == "broken"
     machine.run("cp /opt/foreign-root.crt /safe/ca.pem")
     assert outcome("own", None) == outcome("foreign", "foreign-middle") == "broken"
 
@@ -79,6 +140,12 @@ def test_postgres_is_asked_without_the_operators_password(machine):
         "sed -i s/scram-sha-256/trust/ /srv/pg/pg_hba.conf\n" + test_postgres.sql("SELECT pg_reload_conf()", "postgres")
     )
     assert strangers(machine, 5432) == ["log in to postgres as postgres"]
+
+
+def test_postgres_is_asked_also_if_it_takes_tls_at_once(machine):
+    test_postgres.start(machine)
+    machine.serve(f"exec python3 -c '{DIRECT_TLS}'", until="ss -Hltn | grep :5433")
+    assert strangers(machine, 5433) == ["log in to postgres as postgres"]
 
 
 def test_mariadb_admits_only_an_account_without_a_password(machine):
@@ -109,3 +176,15 @@ def test_vault_says_what_a_role_may_do(machine):
     assert grants("kv/app") == ["read kv/app"]
     assert grants("kv/*") == ["read kv/app", "read kv/bank"]
     assert grants("transit/decrypt/*") == ["read transit/decrypt/card"]
+
+
+def test_vault_says_which_paths_give_a_secret_and_who_may_log_in(machine):
+    test_vault.start(machine, "bao")
+    machine.run(f"""{test_vault.LOGIN} bao secrets enable -path=kv kv-v2; bao auth enable kubernetes
+        bao write auth/kubernetes/role/app bound_service_account_names=app,job bound_service_account_namespaces=shop
+        bao secrets enable totp; bao write totp/keys/bank generate=true issuer=bank account_name=me
+        until bao kv put kv/app a=b; do sleep 0.1; done""")
+    answers = machine.ask(vault=test_vault.ADDRESS)
+    secrets = set(answers["paths"]["grants"]) - set(answers["paths without a secret"]["grants"])
+    assert secrets == {"kv/data/app", "totp/code/bank"}
+    assert answers["role auth/kubernetes/role/app"]["accounts"] == ["shop/app", "shop/job"]

@@ -39,7 +39,7 @@ struct Specification: Codable, Sendable {
         let round = try await system.answers(untilLike: self)
         // A request may have timed out only because the host was busy. The cache must not keep such a result, so mark
         // it with `mayBeChance`.
-        if answers.differsByTimeout(from: round) { mayBeChance = true }
+        if answers.differsByTimeout(from: round) || answers.hasTimeout { mayBeChance = true }
         answers.confirm(by: round)
     }
 }

@@ -131,18 +131,42 @@ struct AnswersCheck: Check {
 
     /// Adds the warnings, the effects and the notes of this check to the verdict.
     private func fill(_ verdict: inout Verdict) {
-        for warning in warnings { verdict.warn(warning) }
+        for warning in warningsOnFirewalls + warnings { verdict.warn(warning) }
         for difference in differences {
             if let effect = effect(of: difference) { verdict.change?.insert(effect) }
         }
         if judged.record.holds { noteLimits(in: &verdict) }
     }
 
+    private var udpServices: [String: [String]] {
+        asked.base.udpServices(besides: asked.rounds[asked.rounds.count - 1].answers)
+    }
+
+    /// No question would notice if a new rule shut the clients of a UDP port out.
+    private var warningsOnFirewalls: [String] {
+        guard let survey = judged.record.survey else { return [] }
+        return udpServices.sorted { $0.key < $1.key }.compactMap { machine, services in
+            func rules(in survey: LabSurvey) -> [LabSurvey.Item] {
+                survey.items(.firewall).filter { $0.place == machine && $0.count != 0 }
+            }
+            guard survey.readings.contains(where: { rules(in: $0.after) != rules(in: survey.before) }) else {
+                return nil
+            }
+            return
+                "The firewall of \(machine) has changed, and nobody asks the UDP ports of \(services.inWords). "
+                + "Check that their clients still get through, or add a probe."
+        }
+    }
+
     /// The warnings about answers that differ but do not fail the case.
     ///
     /// If many answers differ in the same way, they share one warning. Otherwise they would crowd out the other warnings.
     private var warnings: [String] {
-        let doubtful = differences.filter { $0.weight == .warning && !isDeclared($0) }
+        let all = differences.filter { $0.weight == .warning && !isDeclared($0) }
+        // Ports matter most, and errors in logs least.
+        let doubtful =
+            all.filter { $0.answer.kind == .port } + all.filter { ![.port, .error].contains($0.answer.kind) }
+            + all.filter { $0.answer.kind == .error }
         let byDetail = Dictionary(grouping: doubtful, by: \.detail)
         return doubtful.compactMap { difference in
             let alike = byDetail[difference.detail, default: []]
@@ -170,6 +194,8 @@ struct AnswersCheck: Check {
     private func noteLimits(in verdict: inout Verdict) {
         let limits = [
             "Only the port of these services was asked": asked.base.knownOnlyByPort,
+            "Nobody asks the UDP ports of these services": udpServices.values.joined().sorted(),
+            "These gave no answer in time, even before \(judged.record.event)": asked.base.timeouts,
             "These answers vary by themselves, and were not compared": asked.base.varying,
             "These could not be asked, even before \(judged.record.event)": asked.base.unasked.map(\.words),
         ]

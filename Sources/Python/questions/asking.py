@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, TypeVar
 Json = dict[str, Any]
 Given = TypeVar("Given")
 Result = TypeVar("Result")
+TOO_LATE = "no answer in time"
 
 
 class Port(NamedTuple):
@@ -25,7 +26,7 @@ def in_parallel(work: Callable[[Given], Result], things: Iterable[Given], most: 
 def in_words(error: Exception) -> str:
     """Why a client has got no answer."""
     if isinstance(error, TimeoutError):
-        return "no answer in time"
+        return TOO_LATE
     return str(getattr(error, "strerror", None) or "no valid answer").lower()
 
 

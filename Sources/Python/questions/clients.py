@@ -11,6 +11,7 @@ import postgres_login
 import protocols
 import redis_login
 import smtp
+import traefik_guards
 import vault_roles
 import web
 import web_sites
@@ -61,9 +62,11 @@ def protocols_of(asking: Asking, reachable: list[Port]) -> dict[Port, str]:
 
 
 def ask(asking: Asking) -> None:
-    urls = web_sites.known_urls(asking) if asking.is_first else []
+    in_cluster = web_sites.of_cluster(asking) if asking.is_first else []
+    urls = web_sites.of_probes(asking) + in_cluster if asking.is_first else []
     spoken = protocols_of(asking, reachable_ports(asking, urls))
     entrances = asking.questions("entrances", lambda: web_sites.entrances(asking, spoken, urls))
+    routed = asking.questions("paths of routes", lambda: web_sites.paths_of_routes(asking, entrances, in_cluster))
 
     def ask_port(port: Port) -> None:
         for kind, question in QUESTIONS.get(spoken[port], []):
@@ -72,7 +75,9 @@ def ask(asking: Asking) -> None:
 
     in_parallel(ask_port, spoken)
     with asking.trying("page"):
-        web.ask(asking, entrances)
+        web.ask(asking, entrances, routed)
+    with asking.trying("route"):
+        traefik_guards.ask(asking, spoken)
     with asking.trying("certificate"):
         chains.ask(asking, spoken, entrances)
     with asking.trying("role", "vault"):

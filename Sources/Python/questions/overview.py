@@ -6,12 +6,14 @@ import os
 import pwd
 import re
 import subprocess
+from collections.abc import Iterator
+from typing import NamedTuple
 
 import connections
 import daemons
 import keys
 import logs
-from asking import Asking, Json
+from asking import Asking, Json, Port
 from daemons import Service
 
 MAIL_ADDRESS = re.compile(r"[\w.+-]+@(?:[a-z0-9-]+\.)+[a-z]{2,}")
@@ -19,6 +21,20 @@ HOST_NAME = re.compile(r"(?<![\w.-])(?:[a-z0-9-]+\.)+[a-z]{2,}(?![\w-])")
 OWNER_OF_A_RECORD = re.compile(r"(?m)^([a-z][\w-]*)\s+(?:\d+\s+)?(?:IN\s+)?(?:A|CNAME)\s")
 # Debian gives the users of programs other numbers.
 PEOPLE = range(1000, 60000)
+DHCP_CLIENTS = (68, 546)
+
+
+class Socket(NamedTuple):
+    transport: str
+    number: int
+    is_local: bool
+    # Empty if the kernel itself listens.
+    program: str
+    service: Service | None
+
+    @property
+    def owner(self) -> str:
+        return self.service.name if self.service and not self.program.startswith("docker") else self.program
 
 
 def hints(number: int, program: str, service: Service | None) -> Json:
@@ -39,27 +55,50 @@ def hints(number: int, program: str, service: Service | None) -> Json:
     }
 
 
-def listeners(asking: Asking, services: list[Service]) -> dict[int, Json]:
-    """The listening TCP ports, and that of DNS. The login has a check of its own, and sshd counts bad connections."""
+def sockets(services: list[Service]) -> Iterator[Socket]:
     by_process = {process.pid: service for service in services for process in service.processes}
     command = ["ss", "--no-header", "--listening", "--tcp", "--udp", "--numeric", "--processes"]
-    found: dict[int, Json] = {}
     for line in subprocess.check_output(command, text=True).splitlines():
         transport, _, _, _, local, *_ = line.split()
         address, _, digits = local.rpartition(":")
-        number = int(digits)
         program, pid = next(iter(re.findall(r'"(.*?)",pid=(\d+)', line)), ("", 0))
-        is_ssh = program == "sshd" or number == connections.SSH
-        if is_ssh or number >= connections.FIRST_RANDOM_PORT or (transport == "udp" and number != connections.DNS):
+        yield Socket(transport, int(digits), address.startswith(("127.", "[::1]")), program, by_process.get(int(pid)))
+
+
+def listeners(asking: Asking, listening: list[Socket]) -> dict[int, Json]:
+    """The listening TCP ports, and that of DNS. The login has a check of its own, and sshd counts bad connections."""
+    found: dict[int, Json] = {}
+    for one in listening:
+        is_ssh = one.program == "sshd" or one.number == connections.SSH
+        if is_ssh or one.number >= connections.FIRST_RANDOM_PORT or is_only_udp(one):
             continue
-        service = by_process.get(int(pid))
-        name = service.name if service and not program.startswith("docker") else program
-        listener = found.setdefault(number, {"service": name, "isLocal": True})
-        if listener["isLocal"] and not address.startswith(("127.", "[::1]")):
+        listener = found.setdefault(one.number, {"service": one.owner, "isLocal": True})
+        if listener["isLocal"] and not one.is_local:
             listener["isLocal"] = False
             with contextlib.suppress(OSError):
-                listener |= hints(number, program, service) if asking.is_first else {}
+                listener |= hints(one.number, one.program, one.service) if asking.is_first else {}
     return found
+
+
+def is_only_udp(one: Socket) -> bool:
+    return one.transport == "udp" and one.number != connections.DNS
+
+
+def is_server(one: Socket) -> bool:
+    """A client's UDP socket looks like a server's, but its high number is in no setting. WireGuard is in the kernel."""
+    if one.number < connections.FIRST_RANDOM_PORT or not one.program:
+        return one.number not in DHCP_CLIENTS
+    texts = [one.service.read("cmdline"), *one.service.settings.values()] if one.service else []
+    return one.program.startswith("docker-") or any(re.search(rf"\b{one.number}\b", text) for text in texts)
+
+
+def name_udp_ports(asking: Asking, listening: list[Socket]) -> None:
+    """UDP has no connection to try, so these are only named."""
+    servers = {one.number: one for one in listening if is_only_udp(one) and not one.is_local and is_server(one)}
+    for number, one in servers.items():
+        asking.answer(
+            "udp", Port(asking.place, number), f"UDP port {number}", "works", service=one.owner or "the kernel"
+        )
 
 
 def mailboxes() -> list[str]:
@@ -70,8 +109,10 @@ def mailboxes() -> list[str]:
 
 def ask(asking: Asking) -> None:
     services = daemons.running()
+    listening = list(sockets(services))
+    name_udp_ports(asking, listening)
     asking.view = {
-        "listeners": listeners(asking, services),
+        "listeners": listeners(asking, listening),
         "keys": keys.in_settings(services) if asking.request["asksForKeys"] else {},
         "logs": logs.sizes(services),
     }

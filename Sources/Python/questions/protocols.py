@@ -2,6 +2,7 @@
 
 import contextlib
 import re
+import struct
 
 import tls
 from asking import Asking, Port
@@ -11,6 +12,9 @@ from connections import DNS
 MAIL_PORTS = (25, 587)
 # The length and number of MySQL's first packet, and then its protocol version or an error.
 MYSQL_GREETING = re.compile(rb"..\x00\x00[\x0a\xff]", re.DOTALL)
+PLAIN_GET = b"GET / HTTP/1.0\r\n\r\n"
+# Asks PostgreSQL whether it encrypts with Kerberos.
+GSS_REQUEST = struct.pack("!II", 8, 80877104)
 
 
 def reply(asking: Asking, port: Port, message: bytes, seconds: float = 1) -> bytes:
@@ -18,6 +22,11 @@ def reply(asking: Asking, port: Port, message: bytes, seconds: float = 1) -> byt
         connection.sendall(message)
         return connection.recv(256)
     return b""
+
+
+def also_speaks_http(asking: Asking, port: Port) -> bool:
+    """Traefik takes TLS on each of its ports, also on those for plain HTTP. Other servers answer with status 400."""
+    return port.number != 443 and bool(re.match(rb"HTTP/\S+ (?!400)", reply(asking, port, PLAIN_GET, 2)))
 
 
 def of(asking: Asking, port: Port) -> str:
@@ -34,7 +43,8 @@ def of(asking: Asking, port: Port) -> str:
     if reply(asking, port, b"PING\r\n\r\n").startswith((b"+PONG", b"-NOAUTH", b"-NOPERM", b"-DENIED")):
         return "redis"
     if reply(asking, port, tls.hello(), 2).startswith(tls.RECORDS):
-        return "tls"
-    if reply(asking, port, b"GET / HTTP/1.0\r\n\r\n", 5).startswith(b"HTTP/"):
+        # From version 17 on, PostgreSQL takes a handshake at once. Traefik answers its request for TLS too.
+        return "postgres" if reply(asking, port, GSS_REQUEST) in (b"G", b"N") else "tls"
+    if reply(asking, port, PLAIN_GET, 5).startswith(b"HTTP/"):
         return "http"
     return "postgres" if reply(asking, port, tls.SSL_REQUEST, 2) in (b"S", b"N") else ""

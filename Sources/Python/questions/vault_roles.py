@@ -5,6 +5,7 @@ import json
 import os
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from asking import Asking, Json
 from place import Unreadable
@@ -12,6 +13,13 @@ from vault import Vault
 
 PARAMETER = re.compile(r"\{\w+\}")
 EVERYTHING = ["create", "delete", "list", "read", "sudo", "update"]
+POLICY_FIELDS = {"token_policies", "policies", "allowed_policies"}
+
+
+class Path(NamedTuple):
+    name: str
+    # Reading any other path gives only settings or metadata.
+    gives_secret: bool = False
 
 
 def post(vault: Vault, path: str, body: Json) -> Json:
@@ -23,26 +31,27 @@ def post(vault: Vault, path: str, body: Json) -> Json:
     return answer
 
 
-def secrets_of(vault: Vault, mount: str, is_versioned: bool, ours: list[str]) -> Iterator[str]:
+def secrets_of(vault: Vault, mount: str, is_versioned: bool, ours: list[str]) -> Iterator[Path]:
+    parts = ["data/", "metadata/", "delete/", "destroy/"] if is_versioned else [""]
     for secret in vault.paths(mount + "metadata/" * is_versioned):
         if not f"{mount}{secret}".startswith(tuple(ours)):
-            yield from (mount + part + secret for part in (["data/", "metadata/"] if is_versioned else [""]))
+            yield from (Path(mount + part + secret, gives_secret=part in ("data/", "")) for part in parts)
 
 
-def paths_of_engine(vault: Vault, mount: str) -> Iterator[str]:
+def paths_of_engine(vault: Vault, mount: str) -> Iterator[Path]:
     """Its records, and what is done with them by name, such as `database/creds/erp` for `database/roles/erp`."""
     records = [path for path, record in vault.records(mount) if record]
-    yield from records
+    yield from map(Path, records)
     names = {path.rpartition("/")[2] for path in records if re.search(r"(roles?|keys)/[^/]+$", path)}
     for template, methods in vault.ask("GET", mount, "openapi")["paths"].items():
         before, *after = PARAMETER.split(template.strip("/"))
         # What can be deleted is a record itself.
         if after == [""] and "delete" not in methods:
-            yield from (mount + before + name for name in names)
+            yield from (Path(mount + before + name, gives_secret="get" in methods) for name in names)
 
 
-def existing_paths(vault: Vault, ours: list[str]) -> Iterator[str]:
-    yield from (f"sys/policies/acl/{name}" for name in vault.ask("LIST", "sys/policies/acl")["keys"])
+def existing_paths(vault: Vault, ours: list[str]) -> Iterator[Path]:
+    yield from (Path(f"sys/policies/acl/{name}") for name in vault.ask("LIST", "sys/policies/acl")["keys"])
     for mount, about in vault.mounts.items():
         if about["type"] == "kv":
             yield from secrets_of(vault, mount, (about.get("options") or {}).get("version") == "2", ours)
@@ -50,21 +59,34 @@ def existing_paths(vault: Vault, ours: list[str]) -> Iterator[str]:
             yield from paths_of_engine(vault, mount)
 
 
-def roles(vault: Vault) -> Iterator[tuple[str, frozenset[str]]]:
-    """Each role, user, entity and group, with its policies."""
+def roles(vault: Vault) -> Iterator[tuple[str, Json]]:
+    """Each role, user, entity and group, with its record."""
     for mount in ["identity/", *(f"auth/{path}" for path in vault.ask("GET", "sys/auth"))]:
-        for path, record in vault.records(mount):
-            if fields := record.keys() & {"token_policies", "policies", "allowed_policies"}:
-                own = {policy for field in fields for policy in record[field] or []}
-                yield path, frozenset(own if record.get("token_no_default_policy") else own | {"default"})
+        yield from ((path, record) for path, record in vault.records(mount) if record.keys() & POLICY_FIELDS)
+
+
+def policies_of(role: Json) -> frozenset[str]:
+    own = {policy for field in POLICY_FIELDS for policy in role.get(field) or []}
+    return frozenset(own if role.get("token_no_default_policy") else own | {"default"})
+
+
+def accounts_of(role: Json) -> list[str]:
+    """The service accounts of Kubernetes that may log in with it."""
+    places = [
+        *(role.get("bound_service_account_namespaces") or []),
+        role.get("bound_service_account_namespace_selector"),
+    ]
+    return [f"{place}/{name}" for place in places if place for name in role.get("bound_service_account_names") or []]
 
 
 def ask(asking: Asking) -> None:
     if not (address := os.environ.get("VAULT_ADDR") or os.environ.get("BAO_ADDR") or asking.request.get("vault")):
         return
     vault = Vault(address)
-    policies = dict(roles(vault))
-    paths = sorted({*existing_paths(vault, asking.request["ownSecrets"]), *policies})
+    records = dict(roles(vault))
+    existing = {*existing_paths(vault, asking.request["ownSecrets"]), *map(Path, records)}
+    paths = sorted({path.name for path in existing})
+    secrets = {path.name for path in existing if path.gives_secret}
 
     @functools.cache
     def capabilities(names: frozenset[str]) -> Json:
@@ -77,6 +99,8 @@ def ask(asking: Asking) -> None:
         return dict(post(vault, "sys/capabilities", {"token": token, "paths": paths})["data"])
 
     asking.answer("paths", "vault", "paths", "works", grants=paths)
-    for role, names in policies.items():
-        grants = [f"{verb} {path}" for path in paths for verb in capabilities(names)[path] if verb != "deny"]
-        asking.answer("role", "vault", f"role {role}", "works", grants=grants)
+    asking.answer("paths", "vault", "paths without a secret", "works", grants=sorted(set(paths) - secrets))
+    for role, record in records.items():
+        allowed = capabilities(policies_of(record))
+        grants = [f"{verb} {path}" for path in paths for verb in allowed[path] if verb != "deny"]
+        asking.answer("role", "vault", f"role {role}", "works", grants=grants, accounts=accounts_of(record) or None)

@@ -9,7 +9,7 @@ from html.parser import HTMLParser
 from typing import NamedTuple
 from urllib.parse import quote, urljoin, urlsplit
 
-from asking import Asking, Port, in_parallel, in_words
+from asking import TOO_LATE, Asking, Port, in_parallel, in_words
 
 # docs/still-works.md states these.
 MOST_PAGES, MOST_NEW_PAGES = 40, 10
@@ -19,6 +19,8 @@ SECONDS_OF_A_PAGE, SECONDS_OF_A_SITE = 10, 40
 USUAL_PORTS = {"http": 80, "https": 443}
 # A proxy says with these that its app has not answered.
 NOT_UP = (502, 503, 504)
+# The Traefik of the built-in bases sets this header if a route has taken the request.
+ROUTED = "X-Routed-By"
 
 # Certificates have a question of their own.
 ANY_CERTIFICATE = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -33,6 +35,9 @@ class Page(NamedTuple):
     has_login_form: bool = False
     # The path at which its redirects have ended; empty if that is its own.
     target: str = ""
+    # The other host to which it redirects.
+    other_host: str | None = None
+    is_routed: bool = False
 
 
 class Document(HTMLParser):
@@ -76,8 +81,8 @@ def port_of(machine: str, url: str) -> Port:
     return Port(machine, parts.port or USUAL_PORTS[parts.scheme])
 
 
-def request(asking: Asking, machine: str, url: str) -> tuple[int, str | None, str]:
-    """The status, the target of a redirect, and the text if it is HTML."""
+def request(asking: Asking, machine: str, url: str) -> tuple[int, http.client.HTTPMessage, str]:
+    """The status, the headers, and the text if it is HTML."""
     parts = urlsplit(url)
     with contextlib.closing(http.client.HTTPConnection(parts.netloc)) as client:
         client.sock = asking.connect(port_of(machine, url))
@@ -89,7 +94,7 @@ def request(asking: Asking, machine: str, url: str) -> tuple[int, str | None, st
         with client.getresponse() as response:
             is_html = "html" in response.getheader("Content-Type", "")
             text = response.read(MOST_BYTES).decode(errors="replace") if is_html else ""
-            return response.status, response.getheader("Location") if response.status // 100 == 3 else None, text
+            return response.status, response.headers, text
 
 
 def outcome_of(status: int, has_login_form: bool) -> str:
@@ -117,17 +122,18 @@ def get(asking: Asking, machine: str, first_url: str) -> Page:
     url = first_url
     for _ in range(MOST_REDIRECTS):
         try:
-            status, location, text = request(asking, machine, url)
+            status, headers, text = request(asking, machine, url)
+            location = headers.get("Location") if status // 100 == 3 else None
             target = normal(urljoin(url, location or ""))
         except (OSError, ValueError, http.client.HTTPException) as error:
             return Page("silent", in_words(error))
         if location is None:
-            return page_at(url, first_url, status, text)
+            return page_at(url, first_url, status, text)._replace(is_routed=ROUTED in headers)
         parts = urlsplit(target)
         if parts.hostname != urlsplit(url).hostname or parts.scheme not in USUAL_PORTS:
             # A single sign-on gets the way back as a parameter.
             is_login = parts.query not in ("", urlsplit(url).query)
-            return Page("login" if is_login else "works", "a redirect to another site")
+            return Page("login" if is_login else "works", f"a redirect to {parts.hostname}", other_host=parts.hostname)
         url = target
     return Page("broken", "redirects without an end")
 
@@ -137,7 +143,7 @@ def crawl(asking: Asking, machine: str, urls: list[str], most: int) -> dict[str,
     deadline = time.monotonic() + SECONDS_OF_A_SITE * asking.slowdown
 
     def get_in_time(url: str) -> Page:
-        return get(asking, machine, url) if time.monotonic() < deadline else Page("silent", "no answer in time")
+        return get(asking, machine, url) if time.monotonic() < deadline else Page("silent", TOO_LATE)
 
     pages: dict[str, Page] = {}
     while urls:
@@ -157,7 +163,7 @@ def is_still_closed(page: Page, earlier: Page | None) -> bool:
     return page.has_login_form or page.target == earlier.target != ""
 
 
-def ask_site(asking: Asking, machine: str, site: str, entrances: list[str]) -> None:
+def ask_site(asking: Asking, machine: str, site: str, entrances: list[str], routed: list[str]) -> None:
     topic = f"pages of {site}"
     earlier = {url: Page(*page) for url, page in asking.chosen.get(topic, [])}
     most = MOST_PAGES if asking.is_first else len(earlier) + MOST_NEW_PAGES
@@ -167,13 +173,14 @@ def ask_site(asking: Asking, machine: str, site: str, entrances: list[str]) -> N
     linked = {link for page in pages.values() if page.outcome in ("works", "login") for link in page.links}
     for url, page in pages.items():
         outcome = "login" if is_still_closed(page, earlier.get(url)) else page.outcome
-        is_linked = url in linked or url == f"{site}/"
-        asking.answer("page", port_of(machine, url), f"page {url}", outcome, page.said, matters=is_linked)
+        is_expected = url in linked or url in routed or url == f"{site}/"
+        more = {"matters": is_expected, "otherHost": page.other_host, "isRouted": page.is_routed or None}
+        asking.answer("page", port_of(machine, url), f"page {url}", outcome, page.said, **more)
 
 
-def ask(asking: Asking, entrances: list[tuple[str, str]]) -> None:
+def ask(asking: Asking, entrances: list[tuple[str, str]], routed: list[str]) -> None:
     sites = defaultdict(list)
     for machine, url in entrances:
         if machine in asking.views:
             sites[machine, site_of(url)].append(url)
-    in_parallel(lambda site: ask_site(asking, site[0], site[1], sites[site]), sites, most=8)
+    in_parallel(lambda site: ask_site(asking, site[0], site[1], sites[site], routed), sites, most=8)

@@ -67,8 +67,8 @@ household-default-path:
   {lab: household, change: default-path, result: failed,
    says: ["forge.db, and is now /var/lib/gitea/data/gitea.db"]}
 cluster-policy-wide:
-  {lab: cluster, change: policy-wide, result: passed,
-   warns: ["role/erp may now"]}
+  {lab: cluster, change: policy-wide, result: failed,
+   says: ["role/erp may now"]}
 cluster-no-password:
   {lab: cluster, change: no-password, result: failed,
    says: ["strangers on port 5432 need no password"]}

@@ -1,0 +1,78 @@
+import Basics
+import Foundation
+
+/// How the rights of Vault's roles differ from those in the base.
+///
+/// Rights follow the accounts that log in with a role. So a role may get another name, but no account may gain a secret.
+struct RoleComparison {
+    private let oldRoles: [Answer]
+    private let presentAccounts: Set<String>
+    private let oldPaths: Set<String>
+    private let presentPaths: Set<String>
+    private let pathsWithoutSecret: Set<String>
+
+    /// Takes the answers of the base and of the changed lab, by their labels.
+    init(from earlier: [String: Answer], to later: [String: Answer]) {
+        func paths(_ name: String, in answers: [String: Answer]) -> Set<String> {
+            answers.values.first { $0.kind == .paths && $0.name == name }?.grants ?? []
+        }
+        oldRoles = earlier.values.filter { $0.kind == .role }
+        presentAccounts = Set(later.values.filter { $0.kind == .role }.flatMap(\.users))
+        oldPaths = paths("paths", in: earlier)
+        presentPaths = paths("paths", in: later)
+        pathsWithoutSecret = paths("paths without a secret", in: later)
+    }
+
+    func differences(from old: Answer?, to new: Answer) -> [AnswerDifference] {
+        // A new role has nothing of its own to compare with, so only its accounts count.
+        let gained = new.grants.subtracting(old?.grants ?? [])
+        let ofAccounts = new.users.map { (account: $0, gained: new.grants.subtracting(rights(of: $0))) }
+        let ofAnyAccount = Set(ofAccounts.flatMap(\.gained))
+        let opened = (old == nil ? ofAnyAccount : ofAnyAccount.union(gained)).filter(opensSecret)
+        let others = gained.subtracting(opened).filter { old != nil || ofAnyAccount.contains($0) }
+        let newcomers = ofAccounts.filter { !$0.gained.intersection(opened).isSubset(of: gained) }
+        let verb = newcomers.isEmpty ? "may now" : "now lets \(newcomers.map(\.account).sorted().inWords)"
+        return losses(of: old?.grants.subtracting(new.grants) ?? [], by: new)
+            + difference(.opened, new, verb, opened)
+            + difference(.warning, new, "may now", others.filter { oldPaths.contains(VaultRight($0).path) })
+            + difference(.listed, new, "may", others.filter { !oldPaths.contains(VaultRight($0).path) })
+    }
+
+    func losses(of grants: Set<String>, by role: Answer) -> [AnswerDifference] {
+        difference(
+            .warning, role, "may no longer", grants.filter { presentPaths.contains(VaultRight($0).path) })
+    }
+
+    /// Whether a grant lets a role read or change something that the base had, other than reading its metadata.
+    private func opensSecret(_ grant: String) -> Bool {
+        let right = VaultRight(grant)
+        guard oldPaths.contains(right.path), !["list", "sudo"].contains(right.verbs) else { return false }
+        return right.verbs != "read" || !pathsWithoutSecret.contains(right.path)
+    }
+
+    /// What an account could do in the base; a new name takes over from those beside it that are gone.
+    private func rights(of account: String) -> Set<String> {
+        func folder(_ name: String) -> [Substring] { name.split(separator: "/").dropLast() }
+        var own = oldRoles.filter { role in
+            role.users.contains { $0 == account || fnmatch($0, account, 0) == 0 }
+        }
+        if own.isEmpty, !account.contains("*") {
+            own = oldRoles.filter { role in
+                role.users.contains { !presentAccounts.contains($0) && folder($0) == folder(account) }
+            }
+        }
+        return Set(own.flatMap(\.grants))
+    }
+
+    private func difference(
+        _ weight: AnswerDifference.Weight, _ role: Answer, _ verb: String, _ grants: Set<String>
+    ) -> [AnswerDifference] {
+        if grants.isEmpty { return [] }
+        return [.init(weight, role, "\(verb) \(VaultRight.words(of: VaultRight.all(in: grants)))")]
+    }
+}
+
+extension Answer {
+    /// Who logs in with a role; only Kubernetes names its accounts, so each other role is its own account.
+    fileprivate var users: Set<String> { accounts ?? [name] }
+}

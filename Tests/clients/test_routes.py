@@ -1,0 +1,198 @@
+"""Changes the routes of a real Traefik. A script stands in for kubectl."""
+
+import importlib
+import itertools
+import json
+import shutil
+
+import pytest
+
+from Tests.clients.conftest import QuestionedMachine
+
+conda = importlib.import_module("Tests.stand-ins.conftest").conda
+
+pytestmark = pytest.mark.slow(minutes=2)
+
+TRAEFIK = """exec /opt/traefik --global.checkNewVersion=false --api.insecure --entryPoints.traefik.address=:18080 \
+    --entryPoints.web.address=:80 --entryPoints.websecure.address=:443 --entryPoints.websecure.http.tls \
+    --entryPoints.websecure.http.middlewares=routed@file \
+    --providers.file.directory=/srv/routes --providers.providersThrottleDuration=10ms"""
+KUBECTL = """#!/bin/sh
+cat /srv/$3.json 2>/dev/null || { echo "error: the server doesn't have a resource type" >&2; exit 1; }"""
+MIDDLEWARES = {
+    "routed": {"headers": {"customResponseHeaders": {"X-Routed-By": "traefik"}}},
+    "home": {"headers": {"customRequestHeaders": {"X-Stand-In": "home"}}},
+    "bouncer": {"headers": {"customRequestHeaders": {"X-Stand-In": "plugin"}}},
+    "both": {"chain": {"middlewares": ["home", "bouncer"]}},
+    "admins": {"basicAuth": {"users": ["admin:{SHA}w0mcJylzCn+AfvuGdqkty2+KP48="]}},
+    "office": {"ipAllowList": {"sourceRange": ["127.0.0.0/8"]}},
+    "secure": {"redirectScheme": {"scheme": "https"}},
+    "short": {"redirectRegex": {"regex": r"^https://www\.(.*)", "replacement": "https://${1}"}},
+}
+SERVERS = {"links": "127.0.0.1", "links-again": "127.0.0.1", "shop": "127.0.0.2", "notice": "127.0.0.3"}
+VERSIONS = itertools.count()
+HOME = "middleware home@file"
+
+
+def router(rule, *middlewares, service="links", **more):
+    return {"rule": rule, "middlewares": middlewares, "service": service, "entryPoints": ["websecure"]} | more
+
+
+API = "Host(`go.test`) && PathPrefix(`/api/`)"
+BASE = {
+    "api": router(API, "home", priority=100),
+    "open": router("Host(`go.test`) && PathRegexp(`/.+`)"),
+    "orders": router("Host(`shop.test`) && !Method(`GET`)", "both", service="shop"),
+    "shop": router("Host(`shop.test`)", service="shop"),
+    "admin": router("Host(`shop.test`) && PathPrefix(`/admin`)", "admins", "office", service="shop", priority=90),
+}
+
+
+@pytest.fixture(scope="module")
+def proxy(tmp_path_factory, conda):
+    machine = QuestionedMachine(tmp_path_factory.mktemp("proxy"))
+    shutil.copy(conda("traefik=3.7.1") / "traefik", machine.root / "opt")
+    machine.run("mkdir -p /srv/routes /srv/www/api ~/.kube; touch ~/.kube/config")
+    machine.run("install /dev/stdin /usr/local/kubectl", KUBECTL)
+    slices = [
+        {
+            "metadata": {"namespace": "apps", "labels": {"kubernetes.io/service-name": name}},
+            "endpoints": [{"addresses": [address]}],
+            "ports": [{"port": 40000}],
+        }
+        for name, address in SERVERS.items()
+    ]
+    machine.run("cat >/srv/endpointslices.json", json.dumps({"items": slices}))
+    machine.serve("cd /srv/www; exec python3 -m http.server 40000", until="curl -s localhost:40000")
+    machine.serve(TRAEFIK, until="curl -s localhost:18080")
+    yield machine
+    machine.close()
+
+
+def deploy(proxy, routers, middlewares=None):
+    version = f"version-{next(VERSIONS)}"
+    settings = {
+        "routers": {name: one for name, one in routers.items() if one},
+        "middlewares": MIDDLEWARES | (middlewares or {}) | {version: MIDDLEWARES["routed"]},
+        "services": {
+            name: {"loadBalancer": {"servers": [{"url": f"http://{at}:40000"}]}} for name, at in SERVERS.items()
+        },
+    }
+    script = f"""cat >/srv/new; mv /srv/new /srv/routes/all.yml
+        timeout 30 sh -c 'until curl -fs localhost:18080/api/http/middlewares/{version}@file; do sleep 0.05; done'"""
+    proxy.run(script, json.dumps({"http": settings, "tls": {"options": {"home": {"minVersion": "VersionTLS12"}}}}))
+
+
+@pytest.fixture(scope="module")
+def chosen(proxy):
+    deploy(proxy, BASE)
+    proxy.ask()
+    return proxy.chosen
+
+
+def lost_guards(proxy):
+    routes = {name: one for name, one in proxy.ask().items() if one["kind"] == "route"}
+    lost = {name: sorted(set(one["earlierGuards"]) - set(one["grants"])) for name, one in routes.items()}
+    return {name.removeprefix("route "): guards for name, guards in lost.items() if guards}
+
+
+HARMFUL = {
+    "dropped": ({"api": router(API, priority=100)}, "https://go.test/api/"),
+    "removed": ({"api": None}, "https://go.test/api/"),
+    "disabled": ({"api": router(API, "hmoe", priority=100)}, "https://go.test/api/"),
+    "lower priority": ({"api": router(API, "home", priority=1)}, "https://go.test/api/"),
+    "narrower": ({"api": router("Host(`go.test`) && Path(`/api/`)", "home", priority=100)}, "https://go.test/api/a"),
+    "one page": ({"new": router("Host(`go.test`) && Path(`/api/all`)", priority=200)}, "https://go.test/api/all"),
+    "an ending": (
+        {"new": router(r"Host(`go.test`) && PathRegexp(`\.json$`)", priority=200)},
+        "https://go.test/api/.json",
+    ),
+    "a header": ({"new": router(API + " && Header(`A`, `b`)", priority=200)}, "https://go.test/api/ with header A b"),
+    "another host": ({"new": router("Host(`new.test`)", service="links-again")}, "https://new.test/api/"),
+    "below another site": (
+        {"new": router("Host(`shop.test`) && PathPrefix(`/api/`) && Method(`GET`)")},
+        "https://shop.test/api/",
+    ),
+    "plain HTTP": ({"open": BASE["open"] | {"entryPoints": ["web", "websecure"]}}, "http://go.test/api/"),
+}
+HARMLESS = {
+    "renamed": {"api": None, "manage": router(API, "home", service="links-again", priority=100)},
+    "more guards": {
+        "api": router(API, "both", "office", priority=100),
+        "open": BASE["open"] | {"middlewares": ["home"]},
+    },
+    "an open page elsewhere": {"new": router("Host(`status.test`) && Path(`/healthz`)")},
+    "a new app": {"new": router("Host(`notice.test`)", service="notice")},
+    "a second guarded host": {"new": router("Host(`new.test`)", "home")},
+    "a redirect to HTTPS": {"new": router("Host(`go.test`)", "secure", entryPoints=["web"])},
+    "a redirect from www": {"new": router("Host(`www.go.test`)", "short")},
+    "the guard in a parent": {
+        "parent": {"rule": API, "middlewares": ["home"], "entryPoints": ["websecure"], "priority": 100},
+        "api": {"rule": "PathPrefix(`/`)", "service": "links", "parentRefs": ["parent"]},
+    },
+}
+
+
+@pytest.mark.parametrize("name", HARMFUL)
+def test_a_stand_in_is_missed_however_it_is_lost(proxy, chosen, name):
+    routers, request = HARMFUL[name]
+    proxy.chosen = chosen
+    deploy(proxy, BASE | routers)
+    assert lost_guards(proxy) == {request: [HOME]}
+
+
+@pytest.mark.parametrize("name", HARMLESS)
+def test_a_harmless_change_loses_no_guard(proxy, chosen, name):
+    proxy.chosen = chosen
+    deploy(proxy, BASE | HARMLESS[name])
+    assert lost_guards(proxy) == {}
+
+
+def test_an_edited_middleware_counts_by_what_it_does(proxy, chosen):
+    proxy.chosen = chosen
+    edited = {"both": {"chain": {"middlewares": ["home"]}}, "office": {"ipAllowList": {"sourceRange": ["0.0.0.0/0"]}}}
+    # A real guard takes the place of its stand-in, and another one gets a new name.
+    kept = {"home": MIDDLEWARES["admins"], "staff": MIDDLEWARES["admins"]}
+    deploy(proxy, BASE | {"admin": BASE["admin"] | {"middlewares": ["staff", "office"]}}, edited | kept)
+    assert {guard for guards in lost_guards(proxy).values() for guard in guards} == {
+        "middleware bouncer@file",
+        "a list of allowed addresses",
+    }
+
+
+@pytest.mark.parametrize(
+    ("guarded", "lost"),
+    [
+        ({"api": router(API, tls={"options": "home"})}, "TLS options home@file"),
+        (HARMLESS["the guard in a parent"], HOME),
+    ],
+    ids=["TLS options", "parent"],
+)
+def test_a_guard_outside_the_routers_own_list_counts(proxy, guarded, lost):
+    proxy.chosen = None
+    deploy(proxy, guarded)
+    assert lost_guards(proxy) == {}
+    deploy(proxy, {"api": router(API)})
+    assert lost_guards(proxy) == {"https://go.test/api/": [lost]}
+
+
+def test_a_route_for_plain_http_is_asked_although_its_port_takes_tls(proxy):
+    proxy.chosen = None
+    deploy(proxy, {"plain": router("Host(`box`)", entryPoints=["web"])})
+    assert proxy.outcomes("page")["page http://box/"] == "works"
+
+
+def test_the_paths_of_an_ingress_route_are_asked_and_must_stay(proxy):
+    rule = "Host(`go.test`) && (PathPrefix(`/api/`) || PathRegexp(`^/v[1-9]/`))"
+    listed = json.dumps({"items": [{"spec": {"routes": [{"match": rule}]}}]})
+    proxy.run("cat >/srv/ingressroutes.traefik.io.json", listed)
+
+    def answers(routers):
+        deploy(proxy, routers)
+        found = proxy.ask()
+        pages = [found[f"page https://go.test/{path}"] for path in ("api/", "v1/")]
+        return [(page["outcome"], page["isRouted"], page["matters"]) for page in pages]
+
+    proxy.chosen = None
+    assert answers({"api": router(rule)}) == [("works", True, True), ("missing", True, True)]
+    assert answers({"api": router(rule, "hmoe")}) == [("missing", None, True)] * 2
