@@ -89,8 +89,15 @@ package struct BackupJobs {
             do { jobs[number] = try await run(one, watching: watched) } catch let error as NotYet {
                 failures[number] = error
             }
-            let now = await readCounts(of: stores)
-            jobs[number]?.dumped = Set(now.filter { $1 > counts[$0] ?? .max }.keys)
+            var now = await readCounts(of: stores)
+            jobs[number]?.dumped = Set(now.filter { $1.ofRecords > counts[$0]?.ofRecords ?? .max }.keys)
+            // A job may copy each table by its name, and so leave out the store's.
+            let scanned = now.filter { counts[$0].map($1.hasScannedAllTables) == true }
+            for (label, reads) in scanned where jobs[number]?.dumped.contains(label) == false {
+                guard let copies = jobs[number].map(possibleCopies) else { continue }
+                if await reads.isEachTable(in: copies, of: lab) { jobs[number]?.dumped.insert(label) }
+                now[label] = await DatabaseReads(of: reads.store, in: lab)
+            }
             for (machine, folders) in whileIdle.listed { jobs[number]?.listed[machine]?.subtract(folders) }
             counts = now
             if await ends?(number, jobs[number]) == true, number < found.count {
@@ -173,14 +180,12 @@ package struct BackupJobs {
         }
     }
 
-    /// How often the records of each database have been read, by its label; no app reads those.
-    private func readCounts(of stores: [FoundData]) async -> [String: Int] {
-        var counts: [String: Int] = [:]
+    /// How often each database has been read, by its label.
+    private func readCounts(of stores: [FoundData]) async -> [String: DatabaseReads] {
+        var counts: [String: DatabaseReads] = [:]
         for one in stores where one.isInServer {
             guard let part = coverage.data.parts.first(where: one.is) else { continue }
-            counts[part.label] = (try? await lab.run(one.store.readCount, of: one.store)).flatMap {
-                Int($0.prefix(while: \.isNumber))
-            }
+            counts[part.label] = await DatabaseReads(of: one.store, in: lab)
         }
         return counts
     }

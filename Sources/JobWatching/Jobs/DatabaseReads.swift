@@ -1,0 +1,43 @@
+import DrillComponents
+import EmbeddedPython
+
+/// How often the tables of one database have been read, as its server counts that.
+struct DatabaseReads {
+    let store: MachineStore
+    /// The reads of the store's records, which only a dump of the whole database makes.
+    let ofRecords: Int
+    /// The full reads of each other table, by its id.
+    private let ofTables: [Substring: Int]
+
+    /// Nil if the server does not count its reads.
+    init?(of store: MachineStore, in lab: RunningLab) async {
+        guard let printed = try? await lab.run("\(store.readCount); \(store.tableScans)", of: store),
+            let count = Int(printed.prefix(while: \.isNumber))
+        else { return nil }
+        self.store = store
+        ofRecords = count
+        let tables = printed.matches(of: /table\t(\d+)\t(\d+)/).map { ($0.1, Int($0.2) ?? 0) }
+        ofTables = Dictionary(tables) { first, _ in first }
+    }
+
+    func hasScannedAllTables(since earlier: Self) -> Bool {
+        !ofTables.isEmpty && ofTables.allSatisfy { id, count in count > earlier.ofTables[id] ?? .max }
+    }
+
+    /// Whether some files have a value of each table; an app reads tables too, so a read alone shows no copy.
+    ///
+    /// It reads each table itself.
+    func isEachTable(in files: [String: Set<String>], of lab: RunningLab) async -> Bool {
+        let paths = files.filter { !$1.isEmpty }.mapValues { $0.sorted().joined(separator: "\n") }
+        guard !paths.isEmpty, let printed = try? await lab.run(store.tableMarks, of: store) else {
+            return false
+        }
+        let tables = printed.split(separator: "\n").map { $0.split(separator: "\t").map(String.init) }
+        let search = ["python3", "-ISc", Python.Components.marks] + tables.joined()
+        let found = try? await lab.lines(on: Array(paths.keys), input: paths) { _ in
+            search.map(\.asShellWord).joined(separator: " ")
+        }
+        let marks = Set((found ?? [:]).values.joined())
+        return !tables.isEmpty && tables.allSatisfy { !marks.isDisjoint(with: $0) }
+    }
+}
