@@ -57,6 +57,8 @@ package enum ItemChange: Sendable, Equatable {
     ///
     /// The text says what has happened, in words for the user.
     case leftBehind(String)
+    /// The data is still stored, but a workload no longer sees it; `words` say what is hidden.
+    case hidden(from: String, words: String)
     case unprotected(Protection.Lapse)
 
     /// Describes a missing item as the user would notice it.
@@ -75,6 +77,7 @@ package enum ItemChange: Sendable, Equatable {
         switch self {
         case .gone, .lostFiles, .secondPrimary, .leftBehind: .existence
         case .unprotected(let lapse): .part(lapse.aspect)
+        case .hidden(let workload, _): .part("use by \(workload)")
         case .lostColumn(let name, _): .column(name)
         case .lostState(let state): .state(state.rawValue)
         case .fewer, .otherRows: .rows
@@ -99,7 +102,8 @@ package enum ItemChange: Sendable, Equatable {
 
     var gravity: Gravity {
         switch self {
-        case .gone, .fewer, .lostFiles, .lostState(.runs), .lostState(.listens), .lostColumn, .leftBehind:
+        case .gone, .fewer, .lostFiles, .lostState(.runs), .lostState(.listens), .lostColumn, .leftBehind,
+            .hidden:
             .loss
         case .otherRows(_, _, []), .otherFact("size", _, "0"): .damage
         case .lostState, .lostPart, .repeated, .behind, .secondPrimary, .unprotected: .damage
@@ -139,7 +143,7 @@ package enum ItemChange: Sendable, Equatable {
         case .otherFact("type", let was, let now) where kind == .file: "was a \(was), is a \(now)"
         case .otherFact(let name, let was, let now): "had \(name) \(was), has \(now)"
         case .lostColumn(let name, _): "no longer has column \(name)"
-        case .leftBehind(let words): words
+        case .leftBehind(let words), .hidden(_, let words): words
         case .unprotected(let lapse): lapse.words
         case .lostPart(let name): "no longer has \(name)"
         case .otherPart(let name): "has \(name), but not as it was"

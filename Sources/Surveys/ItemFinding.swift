@@ -114,7 +114,11 @@ extension SurveyComparison {
             let hasMovedToOtherMachine = newHome != nil
             let hasLostMostOfItsData = isPlainLoss
             return hasLostMostOfItsData || hasBrokenSafeguard || hasMovedToOtherMachine || isEditedBySection
+                || isHidden
         }
+
+        /// Whether the data is still stored, but a workload no longer sees it.
+        var isHidden: Bool { if case .hidden = changes.first { true } else { false } }
 
         /// Whether only rows, keys or lines differ.
         ///
@@ -134,7 +138,7 @@ extension SurveyComparison {
         /// Whether this kind of loss never happens by itself, such as a dropped column or database.
         package var isCertain: Bool {
             switch changes.first {
-            case .lostColumn, .leftBehind: true
+            case .lostColumn, .leftBehind, .hidden: true
             case .gone: [.database, .volume, .claim, .mount].contains(item.kind)
             default: false
             }
@@ -154,7 +158,7 @@ extension SurveyComparison {
         ///
         /// It fails a case only if the manifest says `schema: 4` or later.
         var isExtra: Bool {
-            if item.isExtra || lapse != nil { return true }
+            if item.isExtra || lapse != nil || isHidden { return true }
             return changes.allSatisfy { change in
                 switch change.aspect {
                 case .repeats, .lines: true

@@ -38,6 +38,11 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     /// Describes each service that is still starting.
     package var starting: [String] = []
 
+    /// The containers of Docker, Podman and pods that are meant to keep running.
+    var containers: [Container]?
+    /// What each running container sees, by its id.
+    var views: [String: ContainerView]?
+
     package init(items: [Item] = []) { self.items = items }
 
     /// Joins the surveys of several places, and keeps only the first item with each id.
@@ -46,6 +51,9 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         items = parts.flatMap(\.items).filter { seenIDs.insert($0.id).inserted }
         unread = parts.flatMap(\.unread)
         starting = parts.flatMap(\.starting)
+        var containerIDs: Set<String> = []
+        containers = parts.flatMap { $0.containers ?? [] }.filter { containerIDs.insert($0.id).inserted }
+        views = Dictionary(parts.flatMap { $0.views ?? [:] }) { first, _ in first }
     }
 
     /// Whether a machine, a unit, a container or a pod was restarted between this survey and a later one.

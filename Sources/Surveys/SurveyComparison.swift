@@ -220,6 +220,7 @@ extension SurveyComparison {
         add(impact.maskedFolders)
         // Replicas that have become a second primary server.
         add(before.secondPrimaries(in: after))
+        add(HiddenData.findings(afterRecoveryFrom: before, to: after, churn: churn))
         findChangedPackageFiles(in: after, impact.history)
         findUnreadFiles(in: before)
     }

@@ -8,7 +8,7 @@ package struct SurveyRequest: Encodable, Sendable {
     /// A Python function in `Sources/Python/survey` that reads one program or one part of a machine.
     package enum Reader: String, Encodable, Sendable {
         case units, cron, ports, containers, firewall, kubernetes, vault, postgres, mariadb, redis, etcd
-        case programs, folders, claims, sqlite, files, traces
+        case programs, folders, claims, sqlite, files, mounts, traces
     }
 
     /// A program whose data is dumped by a `baseline` command of the manifest.
@@ -84,6 +84,8 @@ package struct SurveyRequest: Encodable, Sendable {
     package var settings: Set<String> = []
     private var servers: [Known] = []
     private var earlier: [Known]?
+    /// The mounts of data in the first survey, at whose paths a program may still look for that data.
+    private var earlierMounts: Set<ContainerView.Mount>?
 
     /// Creates a request that runs some readers in one place, such as a machine.
     ///
@@ -94,6 +96,9 @@ package struct SurveyRequest: Encodable, Sendable {
         self.place = place
         self.seconds = seconds
         if let first { earlier = itemsToReadAgain(from: first).map(Known.init) }
+        if readers.contains(.mounts), let views = first?.views {
+            earlierMounts = Set(views.values.flatMap(\.mountsOfData))
+        }
     }
 
     /// Picks the items of the first survey that are sent with this request, so that the same things are read again.

@@ -35,10 +35,8 @@ struct KeptDataTests {
             }
     }
 
-    private func claim(_ name: String, of workload: String, _ files: [String: String]) -> [Item] {
-        var claim = Item(.claim, name, in: "box")
-        claim.about = ["workloads": workload]
-        return [claim] + folder(.volume, "of claim \(name)", files)
+    private func claim(_ name: String, _ files: [String: String]) -> [Item] {
+        [Item(.claim, name, in: "box")] + folder(.volume, "of claim \(name)", files)
     }
 
     private func secret(_ words: String...) -> [Item] {
@@ -290,15 +288,11 @@ struct KeptDataTests {
             ])
         #expect(
             losses(from: volume, to: folder(.volume, "new", [:])) == [
-                "box: volume data: is gone, or no container mounts it"
+                "box: volume data: is gone, or no container mounts it (3 files)"
             ])
-        let old = claim("app/old", of: "app/web", files)
-        let left = claim("app/old", of: "", files)
-        #expect(losses(from: old, to: left + claim("app/new", of: "app/web", files)) == [])
-        #expect(
-            losses(from: old, to: left + claim("app/new", of: "app/web", [:])) == [
-                "box: claim app/old: is no longer mounted by app/web"
-            ])
+        let old = claim("app/old", files)
+        #expect(losses(from: old, to: claim("app/new", files)) == [])
+        #expect(losses(from: old, to: claim("app/new", [:])) == ["box: claim app/old: deleted with 3 files"])
     }
 
     @Test func `of a Secret, only what no repository has must stay`() {

@@ -40,7 +40,7 @@ extension Testbed {
         }
         let answers = try await ask(requests + [outside]) { machine, own, cluster in
             var request = SurveyRequest(
-                [.folders, .claims, .sqlite, .files], in: machine, seconds: seconds, after: first)
+                [.folders, .claims, .sqlite, .files, .mounts], in: machine, seconds: seconds, after: first)
             request.folders = manifest.dataFolders[machine] ?? []
             request.installed = manifest.installedFolders
             let claims = cluster.items(.claim).filter { !$0.about.isEmpty }

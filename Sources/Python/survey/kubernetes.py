@@ -129,6 +129,19 @@ def workloads_of(claim: Json, objects: list[Json]) -> str:
     return "\n".join(sorted(found))
 
 
+def add_containers(place: Place, pod: Json) -> None:
+    """Reports those that are meant to keep running. A job or a pod on its way out may mount any claim."""
+    spec, meta = pod["spec"], pod["metadata"]
+    has_ended = meta.get("deletionTimestamp") or pod.get("status", {}).get("phase") in ("Failed", "Succeeded")
+    if spec.get("restartPolicy") == "Always" and not has_ended:
+        sidecars = [one for one in spec.get("initContainers", []) if one.get("restartPolicy") == "Always"]
+        # The kubelet knows a static pod by another UID than the API does.
+        uid = meta.get("annotations", {}).get("kubernetes.io/config.mirror", meta["uid"])
+        workload = POD_SUFFIX.sub("", manifests.name_of(pod))
+        for one in spec["containers"] + sidecars:
+            place.add_container(f"{uid}/{one['name']}", KUBERNETES, workload, one["name"], one["image"])
+
+
 def add_main_item(place: Place, one: Json, volumes: dict[str, dict[str, str]], claims: dict[str, str]) -> Json | None:
     """Reports what an object does, if its kind has an item of its own."""
     name, spec, status = manifests.name_of(one), one.get("spec", {}), one.get("status", {})
@@ -217,6 +230,8 @@ def read(place: Place) -> None:
     claims, delivered = claim_names(place, objects), set(manifests.delivered_secrets(objects))
     handles = claims_by_handle(objects, claims)
     for one in objects:
+        if one["kind"] == "Pod":
+            add_containers(place, one)
         main = add_main_item(place, one, volumes, claims)
         if main and main["kind"] == "claim" and main["about"]:
             main["about"] |= {"workloads": workloads_of(one, objects)}

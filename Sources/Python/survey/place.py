@@ -131,6 +131,11 @@ class Place:
         about |= lifetime(process, process.link(data) if data == "cwd" else data.removeprefix("root"))
         return self.add("server", name.format(where=where), ["runs"], place=home, about=about, **more)
 
+    def add_container(self, key: str, home: str, workload: str, name: str, image: str) -> None:
+        """Reports a LabSurvey.Container."""
+        container = {"id": key, "place": home, "workload": workload, "name": name, "image": image}
+        self.survey.setdefault("containers", []).append(container)
+
     def note_role(self, server: Json, role: dict[str, str]) -> None:
         """Adds a server's part in replication. A replica may need a moment to connect after a boot."""
         server["about"] |= role

@@ -27,6 +27,7 @@ READERS = {
     "claims": ("roots.read_claims", FILE_KINDS, KUBERNETES),
     "sqlite": ("sqlite.read", ("database",), None),
     "files": ("lasting.read", FILE_KINDS, None),
+    "mounts": ("views.read", (), None),
     "traces": ("roots.read_traces", FILE_KINDS, None),
 }
 # These mostly wait for another program. The others share the room for rows and files, so their order must be fixed.

@@ -1,7 +1,7 @@
 /// A volume, a Kubernetes claim or a data folder that its service no longer uses after a change.
 ///
 /// The data may still be on the disk, but the service no longer finds it. So the data counts as lost, unless the change
-/// has copied it to a new place.
+/// has copied it to a new place. ``HiddenData`` is about what a single container no longer sees.
 struct DesertedPlace {
     let item: LabSurvey.Item
     let change: ItemChange
@@ -43,10 +43,14 @@ private struct Search {
         presentFolders = Set(after.items(.folder).filter { $0.looksLike == nil }.map(\.label))
     }
 
-    /// The Kubernetes claims that are gone, or that no workload mounts any more.
+    /// The Kubernetes claims with data that are gone.
     var claims: [DesertedPlace] {
-        let readableClaims = before.items(.claim).filter { !after.mayLack($0, unlike: before) }
-        return readableClaims.compactMap { desertedPlace(ofClaim: $0) }
+        let gone = before.items(.claim).filter { later[$0.id] == nil && !after.mayLack($0, unlike: before) }
+        return gone.compactMap { claim in
+            let files = data.files.filter { $0.claim == claim.name }
+            let mayHaveData = !files.isEmpty || claim.doubt != nil
+            return mayHaveData ? DesertedPlace(item: claim, change: .gone, files: files) : nil
+        }
     }
 
     /// The volumes and data folders that are missing in the survey after the change.
@@ -74,22 +78,6 @@ private struct Search {
             for place in foldersLeftBehind(by: setting) { placesByID[place.item.id] = place }
         }
         return Array(placesByID.values)
-    }
-
-    /// Returns a result if a Kubernetes claim with data is gone or no longer mounted; otherwise nil.
-    private func desertedPlace(ofClaim claim: Item) -> DesertedPlace? {
-        let files = data.files.filter { $0.claim == claim.name }
-        let isUnread = claim.doubt != nil
-        let mayHaveData = !files.isEmpty || isUnread
-        guard mayHaveData else { return nil }
-        guard let laterClaim = later[claim.id] else {
-            return DesertedPlace(item: claim, change: .gone, files: files)
-        }
-        // It does not matter which workload mounts the claim, because a change may rename or remove workloads.
-        let isMountedNow = !laterClaim.list("workloads").isEmpty
-        guard !isMountedNow, let oldWorkload = claim.list("workloads").first else { return nil }
-        return DesertedPlace(
-            item: claim, change: .leftBehind("is no longer mounted by \(oldWorkload)"), files: files)
     }
 
     /// Returns the data folders that a settings file no longer names.

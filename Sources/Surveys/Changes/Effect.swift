@@ -158,7 +158,7 @@ package struct Effect: Sendable {
         // Values were overwritten in known columns, so each of those columns gets an entry.
         case .otherRows(_, _, let columns) where !columns.isEmpty: columns.map { item.label(of: .column($0)) }
         // One column, field or safeguard is affected, so the entry names only that.
-        case .lostColumn, .lostPart, .otherPart, .unprotected: [item.label(of: change.aspect)]
+        case .lostColumn, .lostPart, .otherPart, .hidden, .unprotected: [item.label(of: change.aspect)]
         default: [item.label]
         }
     }
@@ -169,7 +169,9 @@ package struct Effect: Sendable {
             "\(some.withCommas) of \(all.counting(item.kind.member)) \(some == 1 ? "is" : "are")"
         }
         return switch change {
-        case .gone: item.kind == .table ? wordsForDrop(of: item.count, noun: "row") : "deleted"
+        case .gone where item.kind == .table: wordsForDrop(of: item.count, noun: "row")
+        case .gone: item.heldData.map { "deleted with \($0)" } ?? "deleted"
+        case .leftBehind(let words): item.heldData.map { "\(words) (\($0))" } ?? words
         case .lostColumn(_, let valueCount): wordsForDrop(of: valueCount, noun: "value")
         case .fewer(let had, let has): "\(share(had - has, of: had)) gone"
         case .otherRows(let some, let all, []): "\(share(some, of: all)) gone or overwritten"

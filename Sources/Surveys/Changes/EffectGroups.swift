@@ -55,10 +55,13 @@ package struct EffectGroups {
 
     /// Counts the tables of each database, and how many of them are unchanged.
     ///
-    /// New tables are not counted. The result is sorted by database name.
+    /// New tables are not counted, nor is a database that is gone or hidden. The result is sorted by database name.
     package func databases(after effects: [Effect]) -> [Database] {
-        let unchangedIDs = Set(kept.after.items.map(\.id)).subtracting(effects.map(\.item.id))
-        let tables = kept.data.contents.filter(\.isTableOfTheUser)
+        let presentIDs = Set(kept.after.items.map(\.id)).subtracting(kept.hiddenIDs)
+        let unchangedIDs = presentIDs.subtracting(effects.map(\.item.id))
+        let tables = kept.data.contents.filter { table in
+            table.isTableOfTheUser && table.parentID.map(presentIDs.contains) != false
+        }
         let tablesByDatabase = Dictionary(grouping: tables) { $0.parentID ?? $0.place }
         return tablesByDatabase.sorted { $0.key < $1.key }.map { name, tables in
             let unchanged = tables.count { table in unchangedIDs.contains(table.id) }
@@ -90,7 +93,7 @@ extension LabSurvey.Item {
     static let packagePrefix = "package "
 
     /// Whether this item is a table of the user's apps, and not the drill's own table of test records.
-    fileprivate var isTableOfTheUser: Bool {
+    var isTableOfTheUser: Bool {
         guard kind == .table, !hasTestRecordsOfDrill else { return false }
         // The survey adds a table "of large objects" to every PostgreSQL database. It counts only if it has rows.
         return name != "of large objects" || count != 0

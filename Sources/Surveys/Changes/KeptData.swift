@@ -17,6 +17,8 @@ package struct KeptData: Sendable {
     package let data: DataItems
     /// The items that were renamed or moved, by their old ids.
     package let moves: [String: LabSurvey.Item]
+    /// The ids of the files that are still stored, but that a container no longer sees.
+    let hiddenIDs: Set<String>
     private(set) var tables: [AlteredTable] = []
     /// The ids of the systemd units that exited by themselves during the change.
     ///
@@ -39,6 +41,7 @@ package struct KeptData: Sendable {
         let located = LocatedData(data, from: first, to: last, origins: origins, churn: churn)
         moves = located.moves.newItemsByOldID
         findings = located.findings
+        hiddenIDs = located.hiddenIDs
 
         let grownTables = tablesWithNewColumns(in: last, since: earlier)
         addMachinesAndData(of: first, located: located, origins: origins, grownTables: grownTables)
@@ -117,7 +120,8 @@ package struct KeptData: Sendable {
         guard old.kind != .sequence else { return }
         // The files in which a database server stores its data may disappear. Its tables are compared instead.
         if old.isStorageOfServer, let serverID = old.server, earlier[serverID] != nil { return }
-        before.items.append(old.onlyContent)
+        let tables = old.kind == .database ? data.contents.filter { $0.parentID == old.id } : []
+        before.items.append(old.onlyContent.holding(tables.filter { moves[$0.id] == nil }))
     }
 
     /// Adds the old version of an item to ``before``, and the new one to ``after``.

@@ -11,6 +11,8 @@ struct LocatedData {
     private(set) var findings: [SurveyComparison.ItemFinding] = []
     /// The ids of the items that ``findings`` already covers, so that they are not reported twice.
     private(set) var reportedIDs: Set<String> = []
+    /// The ids of the files that a container no longer sees.
+    private(set) var hiddenIDs: Set<String> = []
 
     /// Looks for each item of `data` in the surveys before (`first`) and after (`last`) a change.
     init(_ data: DataItems, from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
@@ -20,14 +22,45 @@ struct LocatedData {
         for item in data.contents(of: deserted.flatMap(\.files)) { reachable[item.id] = nil }
         later = reachable
 
-        let missing = data.contents.filter { reachable[$0.id] == nil && !churn.isPassing($0) }
+        let search = HiddenData.Search(from: first, to: last)
+        let lasting = data.files.filter { !churn.isPassing($0.item) }
+        // A container may have got a copy of what it no longer sees, so that is looked for too.
+        let outOfSight = search.hidden(among: lasting) { search.laterFiles[$0.item.id] }
+        let outOfSightIDs = Set(data.contents(of: outOfSight.flatMap(\.files)).map(\.id))
+        let missing = data.contents.filter { item in
+            (reachable[item.id] == nil || outOfSightIDs.contains(item.id)) && !churn.isPassing(item)
+        }
         moves = Moves(of: missing, among: Self.newItems(in: last, since: first))
+        for hidden in outOfSight where isMostlyKept(data.contents(of: hidden.files)) {
+            let copied = hidden.files.filter { moves.newItemsByOldID[$0.item.id] != nil }
+            for item in data.contents(of: copied) { later[item.id] = nil }
+        }
         // An item that still exists has not moved. For example, a database stays when some of its tables move.
-        moves.remove { oldID in reachable[oldID] != nil }
+        moves.remove { [later] oldID in later[oldID] != nil }
 
         for place in deserted { reportIfMostlyLost(place, contents: data.contents(of: place.files)) }
+        reportHidden(among: lasting.filter { !reportedIDs.contains($0.item.id) }, of: data, search)
         // An item that is reported as lost must not also be listed as moved.
         moves.remove(where: reportedIDs.contains)
+    }
+
+    /// Reports the files that a container does not see in the place where they are now.
+    private mutating func reportHidden(
+        among files: [LabFile], of data: DataItems, _ search: HiddenData.Search
+    ) {
+        // A claim that no pod mounts may not be readable, and its files are still where they were.
+        let unreadRoots = files.map(\.root).filter { $0.claim != nil && later[$0.id] == nil }
+        let unreadIDs = Set(unreadRoots.map(\.id))
+        let all = search.hidden(among: files) { [moves] file in
+            let id = moves.newItemsByOldID[file.item.id]?.id ?? file.item.id
+            return search.laterFiles[id] ?? (unreadIDs.contains(file.root.id) ? file : nil)
+        }
+        findings += all.map(search.finding) + search.doubts
+        for hidden in all {
+            hiddenIDs.formUnion(hidden.files.map(\.item.id))
+            let unread = hidden.files.filter { unreadIDs.contains($0.root.id) }
+            reportedIDs.formUnion(data.contents(of: unread).map(\.id) + unread.map(\.root.id))
+        }
     }
 
     /// Returns the items that only the later survey has, except for caches and backups.
@@ -52,7 +85,7 @@ struct LocatedData {
             // is still reported, by `SurveyComparison`.
             excuseAbsence(of: missingFolders)
         } else {
-            findings.append(.init(item: place.item, changes: [place.change]))
+            findings.append(.init(item: place.item.holding(contents), changes: [place.change]))
             reportedIDs.formUnion((contents + missingFolders).map(\.id))
         }
     }
