@@ -31,6 +31,9 @@ components:
       - k3s's installer, its upgrades, its own datastore and the way to restore that
       - Flannel and ServiceLB; pods are routed statically
       - evictions, and resource limits on machines without cgroup controllers
+    ignores:
+      network policies: [NetworkPolicy]
+      autoscaling, since it has no metrics: [HorizontalPodAutoscaler]
     changeClasses: [kubernetes]
   - component: Kubernetes' waits
     prod: not documented; by default a node is NotReady after 50 s, its pods are evicted 300 s later, and restarts back off to 300 s

@@ -33,6 +33,6 @@ extension ParityManifest.Component {
         Self(
             component: name, prod: prod, kind: .substitution,
             here: Counterpart(name: here, version: version, prodVersion: nil, observe: nil, on: nil),
-            reason: reason, cannotShow: cannotShow, changeClasses: [], cannotRepresent: [])
+            reason: reason, cannotShow: cannotShow, ignores: [:], changeClasses: [], cannotRepresent: [])
     }
 }

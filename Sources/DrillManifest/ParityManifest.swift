@@ -44,6 +44,8 @@ package struct ParityManifest: Sendable {
         package let reason: String?
         /// What a drill with the counterpart cannot show.
         package let cannotShow: [String]?
+        /// Patterns of the objects and fields of Kubernetes that the counterpart ignores, by what they stand for.
+        package let ignores: [String: [String]]
         /// The change classes for which a stand-in counts only if the gate's policy grants it.
         package let changeClasses: Set<ChangeClass>
         /// The kinds of fault, as patterns, that no stand-in for it can represent.
@@ -73,7 +75,8 @@ extension ParityManifest {
     /// Reads the file for the gate, which refuses unknown keys: a misspelt `changeClasses` would let a change through.
     package init(forGate node: YAMLNode) throws(YAMLError) {
         let keys = [
-            "component", "prod", "kind", "here", "reason", "cannotShow", "changeClasses", "cannotRepresent",
+            "component", "prod", "kind", "here", "reason", "cannotShow", "ignores", "changeClasses",
+            "cannotRepresent",
         ]
         components = try node.mapping(keys: ["components"]).require("components").list().map {
             part throws(YAMLError) in
@@ -97,6 +100,10 @@ extension ParityManifest.Component {
         }
         reason = try keys["reason"]?.string()
         cannotShow = try keys["cannotShow"]?.strings()
+        ignores = try Dictionary(
+            uniqueKeysWithValues: (keys["ignores"]?.entries() ?? []).map { entry throws(YAMLError) in
+                (entry.key, try entry.value.strings())
+            })
         changeClasses = try isForGate ? Set(keys["changeClasses"]?.changeClasses() ?? []) : []
         cannotRepresent = try isForGate ? keys["cannotRepresent"]?.strings() ?? [] : []
     }

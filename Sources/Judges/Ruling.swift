@@ -11,9 +11,10 @@ package enum Ruling {
     /// The checks that run on every case, in the order in which the verdict lists them.
     private static var checks: [any Check.Type] {
         [
-            HealthCheck.self, OutageCheck.self, DataCheck.self, AnswersCheck.self, JobsCheck.self,
+            HealthCheck.self, WorkloadCheck.self, OutageCheck.self, DataCheck.self, AnswersCheck.self,
+            JobsCheck.self,
             LoginCheck.self, BootCheck.self,
-            CompletenessCheck.self,
+            CompletenessCheck.self, IgnoredCheck.self,
         ]
     }
 
@@ -83,7 +84,7 @@ package enum Ruling {
         // This adds the checks of the outage and of the ledger to `verdict.checks`. Its result is not needed.
         _ = ListCheck.objections(to: record, filling: &verdict)
         let checksSoFar = verdict.checks ?? []
-        return checksSoFar.contains { check in !check.holds }
+        return checksSoFar.contains { check in !check.holds } || WorkloadCheck.hasFailed(record)
     }
 
     /// Returns the first failure that the data check or the boot check finds in the record so far, or nil.

@@ -49,6 +49,15 @@ package protocol AppliedChange: Sendable {
     /// A file's origin shows whether it is a setting or data. The result covers the files in `first`, which is the survey
     /// before the change, and also the files that the change has installed.
     func origins(of first: LabSurvey, in sandbox: Sandbox) throws -> Origins
+    /// The Applications of Argo CD whose hooks the change may have shaped, and which have not been synced since.
+    func applicationsWithOwedHooks(in sandbox: Sandbox) async throws -> [String]
+    /// Syncs these Applications, and throws if a hook fails.
+    func runHooks(of applications: [String], in sandbox: Sandbox) async throws
+    /// Reads the workloads of the lab's cluster.
+    func workloads(in sandbox: Sandbox) async throws -> WorkloadReading
+    /// Runs a container's probe now. `place` is that of its reading.
+    func trial(of probe: WorkloadReading.Probe, on place: String?, in sandbox: Sandbox) async throws
+        -> WorkloadRecord.Trial
     /// Tries a new SSH login with sudo on each machine, and returns the errors by the machine's name.
     func refusedLogins(in sandbox: Sandbox) async throws -> [String: String]
 }

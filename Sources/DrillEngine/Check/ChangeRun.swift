@@ -175,7 +175,8 @@ package struct ChangeRun: Sendable {
         try await checks.runner.run(openingPhases(for: variant))
         // The user can ask to apply the change to restored data. A drill then restores a backup first.
         let answersAfterRestore = try await restoreFirst(in: checks, knowing: knownBase)
-        try await checks.runner.run(preparation(for: variant) + [StartClients()])
+        try await checks.runner.run(
+            preparation(for: variant) + [ReadWorkloads(change: change), StartClients()])
         let judgedChange = variant == .takenBack ? change.reverted : change
         let changedLab = try judgedChange.changedSystem(in: checks.system.sandbox)
         try await checks.runner.run(
@@ -211,7 +212,7 @@ package struct ChangeRun: Sendable {
         // that a part of this time has already passed.
         [
             AddUnchangedLab(base: base), SurveyChange(change: change), LogIn(change: change),
-            KeepRunning(change: change), ReadBack(),
+            TryWorkloads(change: change), KeepRunning(change: change), ReadBack(),
         ]
     }
 

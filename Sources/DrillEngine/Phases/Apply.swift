@@ -33,6 +33,7 @@ struct Apply: Phase {
         // The change may have created secrets, which the logs must hide.
         lab.learnSecrets()
         try await checkHealth(of: lab, &record)
+        try await checkHooks(in: lab, &record)
         await lab.probing.stop(in: lab, &record)
         let haveAllChecksPassed = record.holds
         if haveAllChecksPassed, let servicesBefore {
@@ -78,6 +79,21 @@ struct Apply: Phase {
             // Log that the lab is healthy again.
             try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
             return seen.inOneLine
+        }
+    }
+
+    /// Runs the check "hooks", if Argo CD has left out a sync because only a hook may have changed.
+    private func checkHooks(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard record.holds else { return }
+        let sandbox = lab.system.sandbox
+        let applications = try await provingNothing(cause, "it is not known whether the hooks have run") {
+            try await change.applicationsWithOwedHooks(in: sandbox)
+        }
+        guard !applications.isEmpty else { return }
+        try await lab.check("hooks", of: change, isAStep: true, &record) { record in
+            try await change.runHooks(of: applications, in: sandbox)
+            _ = try await awaitHealth(of: lab, record)
+            return "a sync of \(applications.inWords) has succeeded"
         }
     }
 

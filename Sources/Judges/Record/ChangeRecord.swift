@@ -39,6 +39,10 @@ package struct ChangeRecord: Codable, Sendable {
     package var clientProbes: Set<String>?
     /// For each of ``clientProbes``, the longest period in which the probe failed without a break.
     package var outages: [String: ClosedRange<Double>]?
+    /// What the lab ignores; nil in a record of version 1.7 or older.
+    package var ignored: IgnoredRecord?
+    /// The workloads of Kubernetes; nil if the lab has no cluster.
+    package var workloads: WorkloadRecord?
 
     /// Whether none of the changed files could take effect in the lab.
     package var appliesNothing: Bool { fileCount > 0 && notApplied.count == fileCount }

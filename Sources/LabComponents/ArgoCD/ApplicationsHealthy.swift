@@ -50,7 +50,7 @@ struct ApplicationsHealthy: RepeatableProbe, Component {
     }
 
     static let refresh = "argocd.argoproj.io/refresh"
-    private let namespace: String
+    let namespace: String
     private let expected: [String]
     private let excepted: [String]
     private var needsRefresh = true

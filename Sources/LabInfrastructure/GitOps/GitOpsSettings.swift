@@ -113,6 +113,21 @@ package struct GitOpsSettings: Sendable, Encodable {
         unsealsItself = !usesVault && manifest.version.unsealsUnusedVault
     }
 
+    /// The kinds in `stand-ins.yml`, such as `Certificate.cert-manager.io`.
+    package var kindsWithoutOperator: [String] {
+        standIns.kinds.map { $0.split(separator: "/") }.map { "\($0[2]).\($0[0])" }
+    }
+
+    /// What the rendering of the charts needs.
+    ///
+    /// It may stand in a list of arguments, since it has no stand-in's value.
+    package var withoutStandIns: some Encodable {
+        struct Part: Encodable {
+            let repositories: [String: String], roots: [String], namespace: String, skip: [String]
+        }
+        return Part(repositories: repositories, roots: roots, namespace: namespace, skip: skip.keys.sorted())
+    }
+
     /// An entry of `roots`: a path, or `{NAME: FOLDER}`.
     private static func roots(in node: YAMLNode, among files: ProfileFiles) throws -> [(
         path: String, name: String?

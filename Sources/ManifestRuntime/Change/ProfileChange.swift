@@ -19,10 +19,12 @@ package struct ProfileChange: AppliedChange {
     package let files: [String]
     /// The losses that are meant, as in a case's `mayDiffer`.
     package var mayDiffer: [String] = []
-    private var after: ManifestProfile
+    /// What the lab ignores, once ``foresee(on:progress:)`` has found that out.
+    var ignored: IgnoredRecord?
+    private(set) var after: ManifestProfile
     private var rollout: Rollout
     private let slowdown: Int
-    private let cache: Cache
+    let cache: Cache
     /// The title of the section that makes the change; nil if changed files do.
     private var section: String?
 
@@ -107,6 +109,7 @@ package struct ProfileChange: AppliedChange {
                 .mapValues { Targets(joining: $0.map(\.targets)) },
             fileCount: files.count)
         record.clientProbes = after.manifest.clientProbes(sharedWith: before.manifest)
+        record.ignored = ignored
         return record
     }
 

@@ -4,7 +4,6 @@ import DrillManifest
 import Evidence
 import Foundation
 import Judges
-import LabComponents
 import LabInfrastructure
 import LabTools
 import StrictYAML
@@ -70,12 +69,7 @@ struct UnappliedFiles {
         {
             return MissedPlays.noInventory.rawValue
         }
-        // Only on a built-in base do we start the syncs ourselves.
-        guard after.gitOps == nil, ArgoReactions(health: after.health, gitOps: nil) != nil,
-            !path.hasSuffix(".md"),
-            text(path, of: after).contains(/(argocd\.argoproj\.io|helm\.sh)\/hook["']?:/)
-        else { return nil }
-        return "it has a hook, which Argo CD runs only if another object has changed too"
+        return nil
     }
 
     private func text(_ path: String, of profile: ManifestProfile) -> String {
@@ -109,7 +103,8 @@ extension GitOps {
     /// The files and folders that its Applications read, each relative to its repository; nil if they may read any.
     func deployedPaths(of profile: ManifestProfile, in testbed: Testbed) async -> [String]? {
         let script = #"""
-            kubectl get applications.argoproj.io --all-namespaces --output=json | jq -r '.items[].spec | (.sources // [.source])[]
+            kubectl get applications.argoproj.io --all-namespaces --output=json | jq -r '.items[]
+                | select(.metadata.annotations["argocd.argoproj.io/skip-reconcile"] != "true") | .spec | (.sources // [.source])[]
                 | (.path // empty), (.path as $path | .helm.valueFiles[]? | if test("^[$/]") then sub("^[^/]*"; "") else "\($path)/\(.)" end)'
             """#
         // These can lead to any other folder.

@@ -82,7 +82,8 @@ struct Rehearsal {
             let outcome = try await Interrupt.guarding("the run") { [self] in
                 try await change.checkFiles()
                 async let other: Void = beside()
-                let outcome = try await runVariants(on: lab, after: first, in: runner.run, building: nextBase)
+                let outcome = try await foreseeing().runVariants(
+                    on: lab, after: first, in: runner.run, building: nextBase)
                 if outcome == .passed { await other }
                 return outcome
             }
@@ -97,6 +98,17 @@ struct Rehearsal {
             await nextBase?.stop()
             throw error
         }
+    }
+
+    /// Says what the lab will not be able to show, before it is started, and adds that to the change.
+    private func foreseeing() async throws -> Rehearsal {
+        guard planned == nil else { return self }
+        var rehearsal = self
+        let progress = BringUp(timings: environment.timings, say: environment.say)
+        for line in try await rehearsal.change.foresee(on: environment.provider, progress: progress) {
+            tell(line)
+        }
+        return rehearsal
     }
 
     private func runVariants(

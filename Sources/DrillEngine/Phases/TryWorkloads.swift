@@ -1,0 +1,42 @@
+import Evidence
+import Judges
+import Surveys
+
+/// Reads the workloads of a cluster before a change.
+struct ReadWorkloads: Phase {
+    let cause = Verdict.Cause.start
+    let change: any AppliedChange
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard record.survey?.before.items(.node).isEmpty == false else { return }
+        try await record.doubting(.answers, "the base's workloads could not be read") { record in
+            let reading = try await change.workloads(in: lab.system.sandbox)
+            record.change?.workloads = WorkloadRecord(
+                before: reading.workloads, oldContainers: reading.containers)
+        }
+    }
+}
+
+/// Reads the workloads again, and tries the probes of each new container, whose delay may be longer than the case.
+struct TryWorkloads: Phase {
+    let cause = Verdict.Cause.answers
+    let change: any AppliedChange
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard var workloads = record.change?.workloads else { return }
+        try await record.doubting(cause, "the changed workloads could not be tried") { record in
+            let sandbox = lab.system.sandbox
+            let began = lab.now
+            let reading = try await change.workloads(in: sandbox)
+            workloads.after = reading.workloads
+            // One replica stands for the others.
+            var names: Set<String> = []
+            for probe in reading.probes
+            where !workloads.oldContainers.contains(probe.container) && names.insert(probe.name).inserted {
+                workloads.trials.append(try await change.trial(of: probe, on: reading.place, in: sandbox))
+            }
+            workloads.wait = lab.wait(since: began)
+            record.change?.workloads = workloads
+        }
+    }
+}

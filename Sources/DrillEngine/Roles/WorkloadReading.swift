@@ -1,0 +1,27 @@
+import Judges
+
+/// The workloads of a lab's cluster, as `Sources/Python/components/workloads.py` reads them.
+package struct WorkloadReading: Decodable, Sendable {
+    /// A liveness or startup probe of a running container.
+    package struct Probe: Decodable, Sendable {
+        package let name: String
+        /// The container's id.
+        let container: String
+        /// In seconds.
+        package let timeout: Int
+        /// How long the kubelet would still let it fail; 0 if another probe has shown that the container is up.
+        package let secondsToStart: Double
+        /// What runs a probe of the kind `exec`, in the reading's ``WorkloadReading/place``.
+        package let command: [String]?
+        /// For any other kind, the pod's node, and the input of `kubelet_probe.py` there.
+        package let node: String?
+        package let request: String?
+    }
+
+    let workloads: [Workload]
+    /// The ids of the running containers.
+    let containers: Set<String>
+    let probes: [Probe]
+    /// The machine on which it was read; nil for the operator's side.
+    package var place: String?
+}

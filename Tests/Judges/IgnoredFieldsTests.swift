@@ -1,0 +1,78 @@
+import Evidence
+import Foundation
+import Testing
+import Yams
+
+@testable import Judges
+
+/// Tries changes against the patterns of the built-in base.
+struct IgnoredFieldsTests {
+    private struct Parity: Decodable {
+        struct Component: Decodable { let ignores: [String: [String]]? }
+        let components: [Component]
+    }
+
+    private static let base: IgnoredFields.Objects = [
+        "Deployment shop/shop": ["spec.replicas": "1"],
+        "Ingress shop/shop": ["metadata.annotations.cert-manager.io/cluster-issuer": "acme"],
+        "PersistentVolumeClaim shop/data": ["spec.storageClassName": "longhorn"],
+        "NetworkPolicy shop/closed": ["spec.policyTypes": "Ingress"],
+        "Certificate.cert-manager.io shop/shop": ["spec.secretName": "tls"],
+    ]
+
+    private func changes(to objects: IgnoredFields.Objects) throws -> [String] {
+        let file = URL(filePath: #filePath).appending(path: "../../../Fixtures/one-node/parity.yml")
+            .standardized
+        let text = try String(contentsOf: file, encoding: .utf8)
+            .replacing(
+                #""{kinds}""#, with: "Certificate.cert-manager.io\n        - VaultAuth.secrets.hashicorp.com"
+            )
+            .replacing("{skipped}", with: "Application.argoproj.io/longhorn*")
+        let lists = try YAMLDecoder().decode(Parity.self, from: text).components.flatMap { $0.ignores ?? [:] }
+        return IgnoredFields(Dictionary(uniqueKeysWithValues: lists)).changes(from: Self.base, to: objects)
+            .map(\.path)
+    }
+
+    private func changes(setting field: String, of object: String) throws -> [String] {
+        let parts = field.split(separator: "=").map(String.init)
+        var objects = Self.base
+        objects[object, default: [:]][parts[0]] = parts[1]
+        return try changes(to: objects)
+    }
+
+    @Test(arguments: [
+        ("NetworkPolicy shop/new", "spec.policyTypes=Ingress"),
+        ("NetworkPolicy shop/closed", "spec.policyTypes=Egress"),
+        ("Deployment shop/shop", "spec.template.spec.nodeSelector.disk=ssd"),
+        ("PersistentVolumeClaim shop/new", "spec.storageClassName=longhron"),
+        ("Ingress shop/shop", "spec.ingressClassName=nginx"),
+        ("Ingress shop/shop", "metadata.annotations.cert-manager.io/cluster-issuer=staging"),
+        ("IngressRoute.traefik.io shop/new", "spec.tls.certResolver=acme"),
+        ("Middleware.traefik.io shop/new", "spec.plugin.crowdsec.enabled=True"),
+        ("Certificate.cert-manager.io shop/shop", "spec.secretName=other"),
+        ("Application.argoproj.io argocd/longhorn-system", "files=other"),
+    ])
+    func `a change of what the lab ignores is named`(object: String, field: String) throws {
+        #expect(try changes(setting: field, of: object) == [object])
+    }
+
+    @Test(arguments: [
+        ("NetworkPolicy shop/closed", "metadata.labels.helm.sh/chart=shop-2"),
+        ("Deployment shop/shop", "spec.replicas=2"),
+        ("Deployment shop/shop", "spec.template.spec.nodeSelector.kubernetes.io/os=linux"),
+        ("PersistentVolumeClaim shop/new", "spec.storageClassName=longhorn"),
+        ("Ingress shop/new", "metadata.annotations.cert-manager.io/cluster-issuer=acme"),
+        ("Ingress shop/shop", "spec.ingressClassName=traefik"),
+        ("Ingress shop/shop", "metadata.annotations.traefik.ingress.kubernetes.io/router.priority=5"),
+        ("VaultAuth.secrets.hashicorp.com shop/shop", "spec.mount=kubernetes"),
+        ("Application.argoproj.io argocd/shop", "spec.project=default"),
+    ])
+    func `any other change is not`(object: String, field: String) throws {
+        #expect(try changes(setting: field, of: object).isEmpty)
+    }
+
+    @Test func `a removed policy is named, and a removed route is left to the questions`() throws {
+        #expect(
+            try changes(to: [:]) == ["Certificate.cert-manager.io shop/shop", "NetworkPolicy shop/closed"])
+    }
+}
