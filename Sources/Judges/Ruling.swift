@@ -11,10 +11,9 @@ package enum Ruling {
     /// The checks that run on every case, in the order in which the verdict lists them.
     private static var checks: [any Check.Type] {
         [
-            HealthCheck.self, WorkloadCheck.self, OutageCheck.self, DataCheck.self, AnswersCheck.self,
-            JobsCheck.self,
-            LoginCheck.self, BootCheck.self,
-            CompletenessCheck.self, IgnoredCheck.self,
+            HealthCheck.self, WorkloadCheck.self, ServicesCheck.self, OutageCheck.self, DataCheck.self,
+            AnswersCheck.self, JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self,
+            IgnoredCheck.self,
         ]
     }
 
@@ -80,6 +79,7 @@ package enum Ruling {
     /// Whether an applied change has already failed, before its data, its jobs and a reboot are checked.
     package static func hasFailedEarly(_ record: CaseRecord) -> Bool {
         guard !record.isDrill else { return false }
+        if ServicesCheck.failsChange(record) { return true }
         var verdict = record.draft
         // This adds the checks of the outage and of the ledger to `verdict.checks`. Its result is not needed.
         _ = ListCheck.objections(to: record, filling: &verdict)
@@ -105,6 +105,7 @@ package enum Ruling {
         if let change = ChangeCheck(judged) {
             change.fill(&verdict)
             let objections = commonObjections(to: judged, filling: &verdict)
+            change.orderWarnings(in: &verdict)
             // Some cases apply the change and then revert it. If such a case fails, its failures also say that a
             // restore is the only way back.
             let objectionsWithAdvice = change.namingWayBack(in: objections, of: verdict)

@@ -2,6 +2,7 @@ import Synchronization
 import Testing
 
 @testable import DrillEngine
+@testable import Judges
 
 /// How long a service is watched, on a clock that only the watch's own pauses move.
 struct CrashWatchTests {
@@ -69,5 +70,16 @@ struct CrashWatchTests {
             [$0 < 25 ? Self.app(up: $0) : Self.app(up: 1, died: 1, after: 25)]
         }
         #expect(dying.dying == ["app"])
+    }
+
+    @Test func `a new service that is still starting is watched, and a slow start is no death`() async throws
+    {
+        var app = Self.app(up: nil)
+        app.status = ServiceStatus(label: "box: unit app.service", state: .starting)
+        let starting = app
+        let dying = try await watch(allAreNew: true) { [$0 < 8 ? starting : Self.app(up: nil, died: 1)] }
+        #expect(dying.dying == ["app"])
+        let slow = try await watch(allAreNew: true) { _ in [starting] }
+        #expect(slow.dying.isEmpty && slow.down.isEmpty)
     }
 }

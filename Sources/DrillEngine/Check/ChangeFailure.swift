@@ -96,8 +96,7 @@ extension CaseLab {
     /// Returns the services that have broken since a time of the case, except those with a name in `ignored`.
     ///
     /// Secrets are removed from their output now. It is shortened later, and half a secret would not be recognised.
-    private func brokenServices(since moment: Double, ignoring ignored: Set<String>) async -> [BrokenService]
-    {
+    func brokenServices(since moment: Double, ignoring ignored: Set<String>) async -> [BrokenService] {
         guard let system = system as? any ProbedSystem else { return [] }
         let all = await system.brokenServices(since: now - moment)
         return all.filter { !ignored.contains($0.name) }.map { service in

@@ -1,5 +1,6 @@
 import Boundary
 import Evidence
+import Judges
 import Machines
 
 /// Watches the units and containers that may be in a crash loop.
@@ -14,6 +15,8 @@ struct CrashWatch: Sendable {
         var down: [Service] = []
         /// Whether the watch had to wait, because some service might have been in a crash loop.
         var didWait = false
+        /// All services, as they were when the watch ended.
+        var last: [Service] = []
     }
 
     /// The longest watch, in seconds.
@@ -30,8 +33,9 @@ struct CrashWatch: Sendable {
     ///
     /// Returns at once if there is no such service, and after about ``longest`` seconds at the latest.
     func run() async throws -> Outcome {
-        var suspects = try await services().filter { secondsLeft(for: $0) > 0 }
-        guard !suspects.isEmpty else { return Outcome() }
+        var all = try await services()
+        var suspects = all.filter { secondsLeft(for: $0) > 0 }
+        guard !suspects.isEmpty else { return Outcome(last: all) }
         say("watching whether these keep running: \(suspects.map(\.name).joined(separator: ", ").brief)")
         let atStart = Dictionary(suspects.map { ($0.name, $0) }) { first, _ in first }
         var waited = 0.0
@@ -39,13 +43,15 @@ struct CrashWatch: Sendable {
             let pause = min(pauseBeforeNextReading(of: suspects), Self.longest - waited)
             try await sleep(pause)
             let readingBegan = ContinuousClock.now
-            let watched = try await services().filter { atStart[$0.name] != nil }
+            all = try await services()
+            let watched = all.filter { atStart[$0.name] != nil }
             waited += pause + readingBegan.duration(to: .now).seconds
             let dying = watched.filter { $0.hasCrashed(since: atStart[$0.name]) }
-            guard dying.isEmpty else { return Outcome(dying: dying, didWait: true) }
+            guard dying.isEmpty else { return Outcome(dying: dying, didWait: true, last: all) }
             suspects = watched.filter { secondsLeft(for: $0) > 0 }
         }
-        return Outcome(down: suspects.filter(\.isRestarting), didWait: true)
+        let down = suspects.filter { $0.isRestarting && $0.death != nil }
+        return Outcome(down: down, didWait: true, last: all)
     }
 
     /// Returns how many seconds to wait before the services that may be in a crash loop (`suspects`) are read again.
@@ -60,9 +66,9 @@ struct CrashWatch: Sendable {
     ///
     /// A service that the change has started must run for at least 30 s, even if it has never crashed.
     private func secondsLeft(for service: Service) -> Double {
-        var secondsLeftAsNewService = 0.0
-        if isNew(service), let uptime = service.uptime { secondsLeftAsNewService = 30 - uptime }
-        return max(service.secondsUntilTrusted, secondsLeftAsNewService)
+        let uptime = service.status?.state == .starting ? 0 : service.uptime
+        guard isNew(service), let uptime else { return service.secondsUntilTrusted }
+        return max(service.secondsUntilTrusted, 30 - uptime)
     }
 }
 
@@ -104,16 +110,12 @@ extension ProbedSystem {
     /// Reads the services, with their crashes since `moment`, which is in seconds since the start of the case.
     ///
     /// A busy machine may not answer, so the reading is retried for a while.
-    ///
-    /// - Parameter onlyDeaths: Whether services without a crash may be left out, which is much faster.
-    func services(since moment: Double, in journal: Journal, onlyDeaths: Bool = false) async throws
-        -> [Service]
-    {
+    func services(since moment: Double, in journal: Journal) async throws -> [Service] {
         do {
             return try await eventually(
                 "their states can be read", within: .seconds(45) * sandbox.provider.slowdown,
                 every: .seconds(1)
-            ) { try await services(since: journal.elapsed.seconds - moment, onlyDeaths: onlyDeaths) }
+            ) { try await services(since: journal.elapsed.seconds - moment, onlyDeaths: false) }
         } catch let error as WaitError {
             throw DrillEnding.unproven("it is not known whether units and containers keep running: \(error)")
         }

@@ -189,11 +189,22 @@ struct KeepRunning: Phase {
             try await WatchCrashes(watchesNew: true).run(in: lab, &record)
             let dead = record.crashes.dying + record.crashes.down
             guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
-            guard record.crashes.didWait else { return "nothing has been restarted in the last 30 s" }
+            guard record.crashes.didWait else { return "no service keeps crashing" }
             // Time has passed while the services were watched, so run the probes again.
             _ = try await lab.system.becomesHealthy(within: change.settling)
-            return "what was restarted keeps running"
+            return "no service keeps crashing"
         }
+        await recordLackOfLab(in: lab, &record)
+    }
+
+    /// Records if a service has died of something that only production has, such as a file that was placed by hand.
+    private func recordLackOfLab(in lab: CaseLab, _ record: inout CaseRecord) async {
+        let hasDeadService = record.survey?.services?.after?.contains { $0.error != nil } == true
+        guard record.holds, hasDeadService else { return }
+        let error = NotYet("a service does not run")
+        let failure = await lab.failure(error, isOfAStep: false, since: lab.now, in: record)
+        let objection = await change.objection(to: failure, base: record.survey?.before)
+        if objection.result == .unproven { record.survey?.services?.lackOfLab = objection }
     }
 }
 

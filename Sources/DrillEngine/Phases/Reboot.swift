@@ -38,11 +38,12 @@ struct Reboot: Phase {
     /// Whether the error already names the reboot as its cause, and so needs no rewording.
     private func alreadyNamesBoot(_ error: any Error) -> Bool { (error as? Objection)?.cause == cause }
 
-    /// Restarts the machines, and repeats the checks of the lab's health, the fault, the writes and the survey.
+    /// Restarts the machines, and repeats the checks of the lab's health, the fault, the writes, the survey and the services.
     private func restartAndCheck(_ system: any SurveyedSystem, in lab: CaseLab, _ record: inout CaseRecord)
         async throws
     {
         let checksOfRecovery = settling
+        let began = lab.now
         try await failCaseOnError(in: lab, record) {
             // `restart` also waits until the lab is healthy, and throws `FailedBoot` if it stays unhealthy.
             do { record.rebooted = try await system.restart() } catch let error as FailedBoot {
@@ -57,6 +58,8 @@ struct Reboot: Phase {
         // Each store must also accept a new write.
         try await failCaseOnError(in: lab, record) { try await LedgerClients.write(to: system) }
         try await Survey(settling: timeout).run(in: lab, &record)
+        // The survey has waited for the services that start late.
+        try await lab.recordServices(afterBootAt: began, in: &record)
     }
 
     /// Runs a check after the reboot, and fails the case if the check throws an error for which the reboot is to blame.

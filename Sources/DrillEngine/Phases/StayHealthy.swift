@@ -2,7 +2,7 @@ import Boundary
 import Evidence
 import Judges
 
-/// Watches the units and containers that have died since the fault or the change.
+/// Watches the units and containers that have died or are new since the fault or the change, and records which run.
 struct WatchCrashes: Phase {
     let cause = Verdict.Cause.health
     /// Whether the services that a change has started are watched too; true only in `drillctl apply`.
@@ -24,6 +24,8 @@ struct WatchCrashes: Phase {
         record.crashes.didWait = outcome.didWait
         // This setting decides whether crashes from before the fault make the case unproven.
         record.crashes.mustBeginCalm = system.mustBeginCalm
+        let statuses = await lab.statuses(of: outcome.last, since: injected, record)
+        record.survey?.services?.after = statuses
     }
 
     /// Creates a watch for the services that have crashed since `injected`, the time of the fault or the change.
@@ -35,17 +37,21 @@ struct WatchCrashes: Phase {
         // A change is not to blame for a service that was already crashing before it.
         let namesCrashingBefore = record.crashes.restless
         let ignoredNames = isAfterChange ? namesCrashingBefore : []
-        // A change may start new services. Those are watched too, even if they have not crashed yet.
-        let listsOnlyCrashed = !isAfterChange
+        // A recovery restarts most services. To save time, only those are watched that did not run before the fault.
+        let watchesAdded = record.rules?.accountsForDamage == true
+        let recorded = record.survey?.services
         return CrashWatch(
             services: {
-                let services = try await system.services(
-                    since: injected, in: lab.evidence.journal, onlyDeaths: listsOnlyCrashed)
+                let services = try await system.services(since: injected, in: lab.evidence.journal)
                 return services.filter { service in !ignoredNames.contains(service.name) }
             },
             isNew: { service in
-                guard isAfterChange, let uptime = service.uptime else { return false }
-                return uptime < lab.now - injected
+                guard let status = service.status else {
+                    return isAfterChange && service.uptime.map { $0 < lab.now - injected } == true
+                }
+                let isLasting = status.isEnabled || status.isContainer
+                let isAdded = watchesAdded && isLasting && recorded?.ranBefore(status.label) == false
+                return status.wasStarted && (isAfterChange || isAdded)
             },
             say: { line in lab.say(mustHideLabOutput ? "watching what was restarted" : line) })
     }

@@ -70,22 +70,17 @@ struct FirstSurvey: Phase {
 struct StartClients: Phase {
     let cause = Verdict.Cause.start
 
-    /// Starts the clients, and meanwhile finds the services that are already in a crash loop.
+    /// Starts the clients, and meanwhile finds the services that run, and those that are already in a crash loop.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        async let namesInCrashLoop = Self.servicesInCrashLoop(of: lab)
+        let system = lab.system as? any ProbedSystem
+        async let reading = system?.services(since: lab.now - [Service].memory, in: lab.evidence.journal)
         let complaint = record.isDrill ? notHealthyAtStart : "the base's lab was not healthy at the start"
         // If the clients cannot start, the case is unproven.
         try await provingNothing(cause, complaint) { try await lab.clients.begin() }
-        record.crashes.restless = await namesInCrashLoop
-    }
-
-    /// Returns the names of the services that keep crashing; empty if the lab cannot list its services.
-    private static func servicesInCrashLoop(of lab: CaseLab) async -> Set<String> {
-        guard let system = lab.system as? any ProbedSystem else { return [] }
-        let secondsToLookBack = [Service].memory
-        let recentlyCrashed = try? await system.services(since: secondsToLookBack, onlyDeaths: true)
+        guard let services = try await reading else { return }
         // `restless` leaves out services that have crashed only once, or that have been stable since.
-        return recentlyCrashed?.restless ?? []
+        record.crashes.restless = services.restless
+        record.survey?.services = ServicesRecord(before: services.compactMap(\.status))
     }
 }
 

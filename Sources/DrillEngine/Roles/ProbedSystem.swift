@@ -1,4 +1,5 @@
 package import Basics
+package import Judges
 package import Operator
 
 /// A lab whose systemd units and containers the engine watches, because the probes may not notice every crash.
@@ -73,6 +74,8 @@ package struct Service: Decodable, Sendable, Equatable {
     package var death: Death?
     /// The service's memory limit, as a number of bytes or in the form of Kubernetes, such as `512Mi`.
     package var memoryLimit: String?
+    /// Whether the service runs, and whether it should; nil for a job, and for the container of a pod.
+    package var status: ServiceStatus?
 }
 
 /// A fault that the engine checks again after the recovery.

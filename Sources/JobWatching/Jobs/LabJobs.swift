@@ -43,10 +43,14 @@ package struct LabJobs: ScheduledJobs {
             job.longestPause = ScheduledJob.longestPause(of: [scheduled])
             job.unreadSchedule = scheduled.unreadSchedule
             job.visitedParts = coverage.jobs[number].map(coverage.parts(visitedBy:))
-            job.failure = seen.failures[number]?.description
+            job.failure = seen.failures[number].map { Self.explained($0.description) }
             job.neverRuns = seen.failures[number]?.exit == JobNeverRuns.status
             job.leavesCopy = coverage.jobs[number]?.places.isEmpty == false
             job.readsChangedFile = readsChangedFile(coverage.jobs[number])
+            job.runsChangedProgram = changed.contains { machine, files in
+                let read = files.intersection(coverage.jobs[number]?.read[machine] ?? [])
+                return read.contains { survey.mayBeProgram($0, on: machine) }
+            }
             return job
         }
         let lastRuns = jobs.indices.filter { index in
@@ -57,6 +61,12 @@ package struct LabJobs: ScheduledJobs {
             copies: seen.newCopies)
         saved.backupEvery = profile.manifest.production.backupEvery?.seconds
         return saved
+    }
+
+    /// A job's error, with the reason if the sandbox has kept the job from a server outside.
+    private static func explained(_ error: String) -> String {
+        guard TaskObstacle(shownBy: error) == .network else { return error }
+        return "\(error) (a sandbox cannot download, so this may work in production)"
     }
 
     /// A store in each database of a server, whose count of reads shows a dump.
@@ -71,6 +81,15 @@ package struct LabJobs: ScheduledJobs {
             await lab.write(0, to: [one])
         }
         return stores
+    }
+}
+
+extension LabSurvey {
+    /// Whether a file may be a program; false for a setting, which is in `/etc` and is not executable.
+    fileprivate func mayBeProgram(_ path: String, on machine: String) -> Bool {
+        guard path.isAt("/etc"), !path.hasSuffix(".sh") else { return true }
+        let mode = items.first { $0.place == machine && $0.path == path }?.facts["mode"]
+        return mode.flatMap { Int($0, radix: 8) }.map { $0 & 0o111 != 0 } ?? true
     }
 }
 

@@ -34,11 +34,11 @@ extension BackupCheck {
         var warnings: [String] = []
         for job in before.jobs where !rareBackupLabels.contains(job.label(as: "schedule of job")) {
             guard let pause = pauseBetweenRuns(of: job), pause.now > pause.was else { continue }
-            warnings.append("The job \(job.name) runs less often: \(pause.words).")
+            warnings.append("The job \(job.fullName) runs less often: \(pause.words).")
         }
         for job in after.jobs {
             if let why = job.unreadSchedule {
-                warnings.append("It is not known when the job \(job.name) runs: \(why).")
+                warnings.append("It is not known when the job \(job.fullName) runs: \(why).")
             }
         }
         guard rareBackupLabels.isEmpty, let limit = after.backupEvery else { return warnings }

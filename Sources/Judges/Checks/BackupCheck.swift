@@ -62,11 +62,10 @@ struct BackupCheck {
         return dataGaps + failedBackups + rareBackups + brokenJobs
     }
 
-    /// The problems with jobs and backups that do not fail the change.
+    /// The problems with jobs and backups that do not fail the change, with those that endanger old data first.
     var warnings: [String] {
-        let warningsOnData = warningsOnNewData + warningsOnLocalBackups
-        let warningsOnJobs = warningsOnFailingJobs + warningsOnRemovedJobs
-        return warningsOnData + warningsOnJobs + warningsOnTimes + warningsOnCleanUpJobs
+        let warningsOnOldData = warningsOnCleanUpJobs + warningsOnLocalBackups + warningsOnRemovedJobs
+        return warningsOnOldData + warningsOnFailingJobs + warningsOnTimes + warningsOnNewData
     }
 
     /// Warnings about new data that no job saves.
@@ -98,9 +97,9 @@ struct BackupCheck {
             guard let failure = job.failure else { continue }
             let old = before.jobs.first { successor(of: $0)?.id == job.id }
             if old?.failure != nil {
-                warnings.append("The job \(job.name) \(job.verb), also without the change: \(failure)")
+                warnings.append("The job \(job.fullName) \(job.verb), also without the change: \(failure)")
             } else if old == nil {
-                warnings.append("The job \(job.name) \(job.verb) after the change: \(failure)")
+                warnings.append("The job \(job.fullName) \(job.verb) after the change: \(failure)")
             }
         }
         return warnings
@@ -112,25 +111,28 @@ struct BackupCheck {
         let removedJobs = before.jobs.filter { successor(of: $0) == nil && !knownBackups.contains($0.id) }
         return removedJobs.map { job in
             let doubt = job.leavesCopy ? " It wrote files, but it is not known what it has saved." : ""
-            return "The job \(job.name) is no longer scheduled.\(doubt)"
+            return "The job \(job.fullName) is no longer scheduled.\(doubt)"
         }
     }
 
     /// Warnings about new or edited jobs that may delete old files in production.
     ///
     /// A job such as `find -mtime +30 -delete` deletes nothing in a lab, where all files are new. So a job is suspect if it
-    /// searches a data folder and saves nothing from it.
+    /// searches a data folder and saves nothing from it. If only its settings have changed, the folder must be new to it.
     var warningsOnCleanUpJobs: [String] {
-        let newOrEditedJobs = after.jobs.filter { isNew($0) || $0.readsChangedFile }
+        let affectedJobs = after.jobs.filter { isNew($0) || $0.readsChangedFile }
         let dataLabels = kept.data.parts.map(\.label)
-        return newOrEditedJobs.compactMap { job in
+        return affectedJobs.compactMap { job in
+            let isNewOrEdited = isNew(job) || job.runsChangedProgram != false
+            let visitedBefore = isNewOrEdited ? [] : before.jobs.first { $0.id == job.id }?.visitedParts ?? []
             let saved = after.parts.filter { part in part.jobs.contains(job.id) }.map(\.label)
             let visited = (job.visitedParts ?? []).filter { label in
-                !saved.contains(label) && dataLabels.contains(label)
+                !saved.contains(label) && dataLabels.contains(label) && !visitedBefore.contains(label)
             }
             guard !visited.isEmpty else { return nil }
-            return
-                "The new or edited job \(job.title ?? job.name) goes through \(visited.inWords), and saves nothing of it. "
+            let subject =
+                isNewOrEdited ? "The new or edited job \(job.fullName)" : "The job \(job.fullName) now"
+            return "\(subject) goes through \(visited.inWords), and saves nothing of it. "
                 + "It may delete old files in production, which the lab does not have."
         }
     }
@@ -288,6 +290,9 @@ struct BackupCheck {
 }
 
 extension SavedData.Job {
+    /// Its name with its file and its machine, because several jobs may run the same program.
+    var fullName: String { title ?? name }
+
     /// Returns the job's label for messages and for `mayDiffer`, such as `office: job remind`.
     func label(as kind: String) -> String { "\(place ?? "lab"): \(kind) \(name)" }
 }

@@ -55,6 +55,19 @@ struct ChangeCheck {
         mentionUnappliedFiles(in: &verdict)
     }
 
+    /// Sorts the warnings, because a terminal shows only the first few.
+    ///
+    /// First comes what the change does to services and their clients, and then what it does to jobs and data. Last
+    /// comes what is the same without the change.
+    func orderWarnings(in verdict: inout Verdict) {
+        guard let all = verdict.warnings else { return }
+        let ofSummary = Set(summary?.warnings ?? [])
+        let ofBase = all.filter { $0.contains(/(also|even|fails) without the change/) }
+        let ofChange = all.filter { !ofBase.contains($0) }
+        verdict.warnings =
+            ofChange.filter { !ofSummary.contains($0) } + ofChange.filter(ofSummary.contains) + ofBase
+    }
+
     private var report: Verdict.ChangeReport {
         var report = Verdict.ChangeReport()
         report.mayDiffer = record.rules?.mayDiffer ?? []

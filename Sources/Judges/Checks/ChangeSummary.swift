@@ -94,7 +94,7 @@ struct ChangeSummary {
         let ofProbes = failedProbes.map { probe, seconds in
             Verdict.ChangeReport.Effect(.changed, "probe \(probe)", "failed for about \(seconds.asTime)")
         }
-        let joined = Effect.joiningPrograms(others, besides: harmless.kept.data)
+        let joined = Effect.joiningPrograms(harmless.joiningAccounts(others), besides: harmless.kept.data)
         let ofItems = (findings + HarmlessEffects.listing(joined)).map(grouped)
         return (ofItems + ofBackups + ofProbes).orderedByKind
     }

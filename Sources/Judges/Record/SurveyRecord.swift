@@ -55,6 +55,8 @@ package struct SurveyRecord: Codable, Sendable {
     package var savedAfter: SavedData?
     /// The differences that first appeared while the scheduled jobs ran, after a recovery or after a change.
     package var jobDamage: [JobDamage]?
+    /// Which units and containers have run; nil in older records.
+    package var services: ServicesRecord?
     package var readings: [Reading] = []
     /// The file and line of each HTTP request in the section that a quiet run can repeat.
     package var plainRequests: [String] = []
@@ -173,6 +175,17 @@ package struct SurveyRecord: Codable, Sendable {
         for index in readings.indices { readings[index].comparison = nil }
     }
 
+    /// Records the services after the reboot.
+    ///
+    /// One that has ended well is no longer missed, so the cached comparison is then out of date.
+    package mutating func add(servicesAfterBoot statuses: [ServiceStatus]) {
+        let endedEarlier = services?.ended
+        services?.afterBoot = statuses
+        if services?.ended != endedEarlier, let last = readings.indices.last {
+            readings[last].comparison = nil
+        }
+    }
+
     /// The time at which the last survey began.
     ///
     /// The lab was healthy by then.
@@ -246,11 +259,13 @@ package struct SurveyRecord: Codable, Sendable {
 
     /// Adds the lab's services to the items that `kept` compares, if the lab has rebooted since the change.
     ///
-    /// A service that ran after the change must run again after the reboot.
+    /// A service that ran after the change must run again after the reboot, unless it ends by itself.
     private func addServicesIfRebooted(by laterSurvey: LabSurvey, to kept: inout KeptData, churn: Churn) {
-        let afterChange = readings[0].after
+        var afterChange = readings[0].after
         guard afterChange.hasBooted(by: laterSurvey) else { return }
-        kept.addServices(of: afterChange, base: before, booted: laterSurvey, churn: churn)
+        let ended = services?.ended ?? []
+        afterChange.items.removeAll { ended.contains($0.label) }
+        kept.addServices(of: afterChange, booted: laterSurvey, churn: churn)
     }
 }
 

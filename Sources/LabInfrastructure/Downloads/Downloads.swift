@@ -57,8 +57,10 @@ package struct Downloads {
         let resolver = await network.resolver
         let proxy = try await network.allow(configuration)
         let earlier = resolver?.unknownNames.count ?? 0
-        let log: @Sendable () -> AccessLog = { [self] in
-            self.log(of: proxy, unknownNames: resolver?.unknownNames.dropFirst(earlier) ?? [])
+        let ownNames = OwnHostNames(in: sandbox)
+        let log: @Sendable () async -> AccessLog = { [self] in
+            let names = Array(resolver?.unknownNames.dropFirst(earlier) ?? [])
+            return self.log(of: proxy, unknownNames: await ownNames.removed(from: names))
         }
         let settings = proxy == nil || sandbox.plan.hasResolver ? nil : ProxySettings(plan: sandbox.plan)
 
@@ -73,9 +75,10 @@ package struct Downloads {
         } catch { failure = error }
         let earlyEnd = proxy?.lastWords
         await network.stopProxy()
+        // A cancelled task could no longer ask the machines for their names.
+        let seen = await log()
         reporting.cancel()
         await reporting.value
-        let seen = log()
 
         try Task.checkCancellation()
         if let earlyEnd, sandbox.namespace.isOpen {
@@ -105,10 +108,11 @@ package struct Downloads {
     /// What a sandbox's resolver, and the proxy that runs now, have refused; the newest come last.
     package func refusals(in sandbox: Sandbox) async -> [String] {
         guard let network = try? sandbox.network else { return [] }
-        return await log(of: network.proxy, unknownNames: network.resolver?.unknownNames[...] ?? []).refusals
+        let names = await OwnHostNames(in: sandbox).removed(from: Array(network.resolver?.unknownNames ?? []))
+        return await log(of: network.proxy, unknownNames: names).refusals
     }
 
-    private func log(of proxy: DownloadProxy?, unknownNames: ArraySlice<String>) -> AccessLog {
+    private func log(of proxy: DownloadProxy?, unknownNames: [String]) -> AccessLog {
         let unresolved = unknownNames.map { name in
             let isProduction = productionNames.contains { ProfileManifest.DownloadsEntry.matches($0, name) }
             return (name: name, rule: isProduction ? DownloadRule.productionName : .unlisted)
@@ -129,9 +133,9 @@ package struct Downloads {
 /// Reports each refusal when it happens, because a play may retry for minutes.
 private struct RefusalReporter: Sendable {
     private let progress: BringUp
-    private let log: @Sendable () -> AccessLog
+    private let log: @Sendable () async -> AccessLog
 
-    init(to progress: BringUp, log: @escaping @Sendable () -> AccessLog) {
+    init(to progress: BringUp, log: @escaping @Sendable () async -> AccessLog) {
         self.progress = progress
         self.log = log
     }
@@ -143,7 +147,7 @@ private struct RefusalReporter: Sendable {
         while !isLast {
             try? await Task.sleep(for: .seconds(1))
             isLast = Task.isCancelled
-            for refusal in log().refusals where reported.insert(refusal).inserted {
+            for refusal in await log().refusals where reported.insert(refusal).inserted {
                 progress.note("  \(refusal)")
             }
         }

@@ -9,6 +9,14 @@ struct FoundService: Sendable, Hashable {
     let machine: String
     /// `systemctl`, `docker` or `podman`.
     let manager: String
+    /// False for a unit whose program systemd does not know, as with a script of init.d.
+    var hasMainProcess = true
+
+    static func == (left: Self, right: Self) -> Bool {
+        (left.name, left.machine, left.manager) == (right.name, right.machine, right.manager)
+    }
+
+    func hash(into hasher: inout Hasher) { hasher.combine([name, machine, manager]) }
 
     /// Every server has these, or they only carry the others.
     static let stock = [
@@ -27,11 +35,15 @@ struct FoundService: Sendable, Hashable {
                 name: item.name, machine: item.place, manager: hasDocker ? "docker" : "podman")
         }
         let units = survey.items(.unit).filter {
-            $0.states.contains("runs") && $0.about["pid", default: "0"] != "0"
+            $0.states.contains("runs")
+                && ($0.about["pid", default: "0"] != "0" || $0.about["main process"] != nil)
         }
-        .map { FoundService(unit: $0.name, on: $0.place) }.sorted {
-            ($0.machine, $0.name) < ($1.machine, $1.name)
+        .map { item in
+            var service = FoundService(unit: item.name, on: item.place)
+            service.hasMainProcess = item.about["main process"] == nil
+            return service
         }
+        .sorted { ($0.machine, $0.name) < ($1.machine, $1.name) }
         return containers + units.filter { !$0.isStock }
             + units.filter { $0.isStock && started.contains($0.name) }
     }
@@ -43,7 +55,9 @@ struct FoundService: Sendable, Hashable {
     var stem: String { String(name.prefix { $0 != "@" }) }
 
     var probe: LabCommand {
-        command(
+        // Such a unit stays active when its last process is gone.
+        guard hasMainProcess else { return command(property("SubState") + " | grep -x running") }
+        return command(
             isUnit
                 ? "systemctl is-active \(word)"
                 : inspect("{{.State.Status}} {{with .State.Health}}{{.Status}}{{end}}")
@@ -55,7 +69,15 @@ struct FoundService: Sendable, Hashable {
 
     /// Waits until a unit's program has run for 45 s, and fails if the unit ends before that.
     var keepsRunning: LabCommand {
-        command(
+        guard hasMainProcess else {
+            return command(
+                """
+                start=$(date -d "$(\(property("ActiveEnterTimestamp")))" +%s)
+                while \(probe.script) && [ $(($(date +%s) - start)) -lt 45 ]; do sleep 1; done
+                \(probe.script)
+                """)
+        }
+        return command(
             """
             pid=$(systemctl show --value --property=MainPID \(word))
             while age=$(ps -o etimes= -p "$pid") && [ "$age" -lt 45 ]; do sleep 1; done
@@ -93,8 +115,10 @@ struct FoundService: Sendable, Hashable {
 
     private func inspect(_ format: String) -> String { "\(manager) inspect --format \"\(format)\" \(word)" }
 
+    private func property(_ name: String) -> String { "systemctl show --value --property=\(name) \(word)" }
+
     private func property(_ ofUnit: String, _ ofContainer: String) -> String {
-        isUnit ? "systemctl show --value --property=\(ofUnit) \(word)" : inspect("{{.\(ofContainer)}}")
+        isUnit ? property(ofUnit) : inspect("{{.\(ofContainer)}}")
     }
 }
 

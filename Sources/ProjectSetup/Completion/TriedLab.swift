@@ -27,10 +27,11 @@ struct TriedLab {
         }
         // Their ports and databases are open only now.
         let survey = try await lab.survey()
-        try await leaveOutWhatEnds(besidesServersOf: survey)
+        let udpPorts = try await UDPPort.all(in: lab)
+        try await leaveOutWhatEnds(besidesServersOf: survey, and: udpPorts)
         contents.probes = contents.services.map { ($0.label, $0.probe.yaml) }
         for port in survey.items(.port).sorted(by: { $0.label < $1.label }) { try await addProbe(of: port) }
-        contents.gaps += sites.gaps
+        contents.gaps += sites.gaps + udpPorts.map(\.gap)
         for machine in lab.machines where !contents.services.contains(where: { $0.machine == machine }) {
             contents.probes.append(("ssh on \(machine)", LabCommand("ssh \(machine) true").yaml))
         }
@@ -41,10 +42,13 @@ struct TriedLab {
     }
 
     /// Watches each unit that has no port until it has run for a while, since it may only do some work after a boot.
-    private mutating func leaveOutWhatEnds(besidesServersOf survey: LabSurvey) async throws {
-        let servers = survey.items(.port).map {
+    private mutating func leaveOutWhatEnds(besidesServersOf survey: LabSurvey, and udpPorts: [UDPPort])
+        async throws
+    {
+        let ofTCP = survey.items(.port).map {
             FoundService(unit: $0.about["unit", default: ""], on: $0.place)
         }
+        let servers = ofTCP + udpPorts.compactMap(\.unit)
         for service in contents.services
         where service.isUnit && !service.isStock && !servers.contains(service) {
             guard try await !lab.succeeds(service.keepsRunning) else { continue }

@@ -24,9 +24,7 @@ extension PlayCheck {
 
         // These are only notes, because a role, a package or a mirror may bring what seems to be missing.
         guard manifest.files.tree != nil else { return }
-        notes += playbooks.flatMap(\.missingVariables).map {
-            "\($0.file):\($0.line): \($0.name) \($0.isEncrypted ? "is encrypted" : "has no value"); give it a stand-in under `vars`"
-        }
+        notes += notes(on: playbooks.flatMap(\.missingVariables))
         let needs = OperatorNeeds(
             of: tasks, filters: playbooks.flatMap(\.filters), declared: declaredCollections)
         let pip = manifest.ansible.packages.map { String($0.prefix { !"=~<>[ ".contains($0) }) }

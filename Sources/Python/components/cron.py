@@ -24,6 +24,7 @@ CLONE_NEWNS, MS_BIND, MS_REC, MS_SLAVE, MNT_DETACH = 0x20000, 0x1000, 0x4000, 0x
 PAM = "/etc/pam.d/cron"
 BAD_NAME = "its name may have only letters, digits, `_` and `-`"
 NOT_FOUND = 127
+PROGRESS = re.compile(r"[-\d\s:.%#kMG]+")
 
 libc = ctypes.CDLL(None, use_errno=True)
 
@@ -103,13 +104,19 @@ class SecondCron:
         while status_of(child)[0] != "Z":
             self.listen()
         self.listen()
-        text = mail.read().decode(errors="replace").strip() if mail else ""
-        # An indented line only continues an error.
-        said = re.findall(r"(?m)^\S.*", text)[-1] if text else ""
+        said = last_words(mail.read().decode(errors="replace")) if mail else ""
         if refusal := re.search(rf"\[{child}\]: (pam_\w+\(cron:account\).*|.*(?:denied|failure))", self.logged):
             raise NeverRuns(f"cron refuses its user: {refusal[1]}")
         end = re.search(r"grandchild #\d+ (?:failed with exit status (\d+)|terminated by signal)", self.logged)
         return int(end[1] or 128) if end else 0, said
+
+
+def last_words(output: str) -> str:
+    """The last line that says something. An indented line only continues an error."""
+    # curl writes its error behind its progress, on the same line.
+    lines = re.sub(r"(?<=[^\n])(?=curl: \(\d+\))", "\n", output).splitlines()
+    said = [line for line in lines if re.match(r"\S", line) and not PROGRESS.fullmatch(line)]
+    return (said or [line.strip() for line in lines if line.strip()] or [""])[-1]
 
 
 def status_of(pid: int) -> list[str]:

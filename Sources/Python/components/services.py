@@ -6,24 +6,39 @@ that are broken. `logs` has what an operator would look at after a failure. A co
 since it holds secrets.
 """
 
+import contextlib
+import glob
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
 import time
 from collections.abc import Iterator
 from datetime import datetime
+from pathlib import Path
 from typing import Any
 
 Json = dict[str, Any]
+Unit = dict[str, str]
 
 # systemd's messages "Starting", "Started", "Main process exited" and "Failed with result".
 STARTS = ("7d4958e842da4a758f6c1cdc7b36dcc5", "39f53479d3a045ac8e11786248231fbf")
 EXITED = "98e322203f7a4ed290d09fe03c09fe15"
 FAILED = "d9b373ed55a64feb8242e02dbe79a49c"
 # Units that come and go with logins and with questions over the bus.
-TRANSIENT = ("user@", "systemd-", "packagekit.", "polkit.")
+TRANSIENT = re.compile(r"user@|user-runtime-dir@|systemd-(?!networkd\.|resolved\.)|packagekit\.|polkit\.|.*getty")
+# What a boot starts. The second folder has the scripts of init.d.
+WANTED = ("/etc/systemd/system/*.wants/*.service", "/run/systemd/generator.late/*.wants/*.service")
+PROPERTIES = (
+    "Id,ActiveState,SubState,Result,Job,Type,RemainAfterExit,UnitFileState,SourcePath,TriggeredBy,ExecMainCode,"
+    "ConditionResult,MemoryMax,MemoryHigh,MemoryLimit"
+)
+MOMENTS = ("InactiveExit", "ActiveEnter", "ActiveExit", "ExecMainStart", "ExecMainExit", "StateChange", "Condition")
+# systemd does not know whether a script of init.d has started a daemon, or has only done some work.
+STARTS_DAEMON = re.compile(r"(?m)^[^#\n]*(start[-_]stop[-_]daemon|start_daemon|\bDAEMON=(?!none)|[^&>]& *(;;.*)?$)")
+NO_OUTPUT = "its program has ended, and has logged nothing"
 MOST_LOGS = 12
 LINES = "80"
 
@@ -35,7 +50,8 @@ class Place:
         self.name = name
         self.deadline = time.monotonic() + seconds
         self.has_systemd = os.path.isdir("/run/systemd/system")
-        self.has_docker = os.path.exists("/run/docker.sock") and shutil.which("docker") is not None
+        engines = {"docker": "/run/docker.sock", "podman": "/run/libpod"}
+        self.engines = [name for name, path in engines.items() if os.path.exists(path) and shutil.which(name)]
         self.kubectl = self.find_kubectl()
 
     @staticmethod
@@ -65,16 +81,30 @@ class Place:
         except subprocess.TimeoutExpired:
             return f"{command[0]} gave no answer in time"
 
-    def units(self) -> list[dict[str, str]]:
+    def units(self) -> list[Unit]:
+        """The services that are active or have failed, and those that a boot starts."""
         if not self.has_systemd:
             return []
-        wanted = "--property=Id,SubState,ExecMainStartTimestampMonotonic,MemoryMax,MemoryHigh,MemoryLimit"
-        blocks = self.ask("systemctl", "show", wanted, "*.service").split("\n\n")
-        return [dict(line.split("=", 1) for line in block.splitlines()) for block in blocks if block]
+        wanted = ",".join([PROPERTIES, *(f"{name}TimestampMonotonic" for name in MOMENTS)])
+        links = {os.path.basename(link) for pattern in WANTED for link in glob.glob(pattern)}
+        enabled = sorted(name for name in links if not name.endswith("@.service"))
+        blocks = self.ask("systemctl", "show", f"--property={wanted}", "--", "*.service", *enabled).split("\n\n")
+        units = (dict(line.split("=", 1) for line in block.splitlines()) for block in blocks if block)
+        return list({unit["Id"]: unit for unit in units}.values())
+
+    def servers(self) -> set[str]:
+        """The units that listen on a port of TCP or UDP."""
+        names = set()
+        for pid in set(re.findall(r"pid=(\d+)", self.ask("ss", "-Hlntup") if shutil.which("ss") else "")):
+            with contextlib.suppress(OSError):
+                names |= set(re.findall(r"[^/\n]+\.service", Path(f"/proc/{pid}/cgroup").read_text()))
+        return names
 
     def containers(self) -> list[Json]:
-        ids = self.ask("docker", "ps", "--all", "--quiet").split() if self.has_docker else []
-        found = json.loads(self.ask("docker", "inspect", *ids) or "[]") if ids else []
+        found = []
+        for engine in self.engines:
+            if ids := self.ask(engine, "ps", "--all", "--quiet").split():
+                found += [one | {"engine": engine} for one in json.loads(self.ask(engine, "inspect", *ids) or "[]")]
         return [one for one in found if not one["Name"].startswith("/k8s_")]
 
     def pods(self) -> list[Json]:
@@ -83,13 +113,95 @@ class Place:
 
 
 def moment(stamp: str | None) -> float:
-    """An RFC 3339 time in UTC, to the second; 0 for none."""
-    return datetime.fromisoformat(f"{stamp[:19]}+00:00").timestamp() if stamp and stamp > "1970" else 0
+    """An RFC 3339 time, to the second; 0 for none."""
+    if not stamp or stamp < "1970":
+        return 0
+    return datetime.fromisoformat(stamp[:19] + ("+00:00" if stamp.endswith("Z") else stamp[-6:])).timestamp()
 
 
 def service(name: str, uptime: float | None, is_restarting: bool, death: Json | None, limit: str | None) -> Json:
     state = {"uptime": uptime, "isRestarting": is_restarting, "death": death, "memoryLimit": limit}
     return {"name": name, "workload": name, **state}
+
+
+def seconds(unit: Unit, name: str) -> float:
+    """One of a unit's MOMENTS on the monotonic clock; 0 if it has not come yet."""
+    return int(unit.get(f"{name}TimestampMonotonic") or 0) / 1e6
+
+
+def script_of(unit: Unit) -> str | None:
+    """The script of init.d from which systemd has made a unit."""
+    return path if (path := unit.get("SourcePath", "")).startswith("/etc/init.d/") else None
+
+
+def is_enabled(unit: Unit) -> bool:
+    if script := script_of(unit):
+        return bool(glob.glob(f"/etc/rc[2-5].d/S??{os.path.basename(script)}"))
+    return unit.get("UnitFileState") == "enabled"
+
+
+def is_job(unit: Unit) -> bool:
+    """Whether it is started for one task, by a timer, a file, a connection, a login or a command."""
+    triggers = {name.rpartition(".")[2] for name in unit.get("TriggeredBy", "").split()}
+    is_oneshot = unit.get("Type") == "oneshot"
+    if TRANSIENT.match(unit["Id"]) or unit.get("UnitFileState") == "transient":
+        return True
+    if triggers & {"timer", "path"}:
+        return is_oneshot or not is_enabled(unit)
+    if "socket" in triggers and "@" in unit["Id"]:
+        return not is_enabled(unit)
+    return is_oneshot and unit.get("RemainAfterExit") != "yes" and not is_enabled(unit)
+
+
+def starts_daemon(script: str) -> bool:
+    with contextlib.suppress(OSError):
+        return bool(STARTS_DAEMON.search(Path(script).read_text(errors="replace")))
+    return False
+
+
+def unit_state(unit: Unit) -> str:
+    """A case of ServiceStatus.State."""
+    if (script := script_of(unit)) and unit["SubState"] == "exited":
+        # Such a unit stays active when its last process is gone.
+        return "died" if starts_daemon(script) else "ended"
+    if unit["ActiveState"] in ("active", "reloading"):
+        return "runs"
+    if unit["ActiveState"] in ("activating", "deactivating") or unit.get("Job"):
+        return "starting"
+    began, became_active, left = (seconds(unit, name) for name in ("InactiveExit", "ActiveEnter", "ActiveExit"))
+    # A unit that is stopped stops being active before its program exits, with whichever status.
+    was_stopped = began <= became_active <= left < seconds(unit, "ExecMainExit")
+    if unit["ActiveState"] == "failed":
+        return "stopped" if was_stopped else "died"
+    if unit.get("TriggeredBy") or unit.get("Type") == "dbus":
+        return "idle"
+    if unit.get("Result") == "exec-condition" or (unit.get("ConditionResult") == "no" and seconds(unit, "Condition")):
+        return "skipped"
+    if not began:
+        return "idle" if unit.get("Type") == "oneshot" else "unstarted"
+    has_exited = unit.get("ExecMainCode") == str(os.CLD_EXITED) and unit.get("RemainAfterExit") != "yes"
+    return "ended" if has_exited and not was_stopped else "stopped"
+
+
+def container_state(one: Json) -> str:
+    """A case of ServiceStatus.State."""
+    state = one["State"]
+    if state["Running"] or state["Restarting"]:
+        return "starting" if state["Restarting"] else "runs"
+    if not moment(state["StartedAt"]):
+        return "died" if state["ExitCode"] else "unstarted"
+    if was_stopped(one):
+        return "stopped"
+    return "died" if state["ExitCode"] else "ended"
+
+
+def was_stopped(container: Json) -> bool:
+    """Whether somebody has stopped a container. Docker knows that, but `docker inspect` does not show it."""
+    state = container["State"]
+    with contextlib.suppress(OSError, KeyError, ValueError):
+        settings = Path(container["HostnamePath"]).with_name("config.v2.json")
+        return bool(json.loads(settings.read_text())["HasBeenManuallyStopped"]) and not state.get("Error")
+    return bool(state.get("StoppedByUser")) or (state["ExitCode"] in (137, 143) and not state["OOMKilled"])
 
 
 def unit_states(place: Place, since: float, only_deaths: bool) -> Iterator[Json]:
@@ -113,35 +225,61 @@ def unit_states(place: Place, since: float, only_deaths: bool) -> Iterator[Json]
                 "lived": int(stamp) / 1e6 - started.get(name, since),
                 "count": deaths.get(name, {}).get("count", 0) + 1,
             }
-    for unit in place.units() if deaths or not only_deaths else []:
-        if unit["Id"].startswith(TRANSIENT) and unit["Id"] not in deaths:
+    if only_deaths and not deaths:
+        return
+    servers, now = set() if only_deaths else place.servers(), time.monotonic()
+    began = now - (time.time() - since)
+    for unit in place.units():
+        if TRANSIENT.match(unit["Id"]) and unit["Id"] not in deaths:
             continue
-        uptime = time.monotonic() - int(unit["ExecMainStartTimestampMonotonic"]) / 1e6
+        state, start, end = unit_state(unit), seconds(unit, "InactiveExit"), seconds(unit, "StateChange")
+        death = deaths.get(unit["Id"])
+        if state == "died" and unit["SubState"] == "exited" and end >= began:
+            death = {"id": str(end), "how": "no process is left", "lived": end - start, "count": 1}
+        uptime = now - (seconds(unit, "ExecMainStart") or seconds(unit, "ActiveEnter"))
         limits = [int(unit[key]) for key in unit if key.startswith("Memory") and unit[key].isdigit()]
-        yield service(
+        found = service(
             f"unit {unit['Id']} on {place.name}",
             uptime if unit["SubState"] in ("running", "reload") else None,
             unit["SubState"].startswith(("auto-restart", "start")),
-            deaths.get(unit["Id"]),
+            death,
             str(min(limits)) if limits else None,
         )
+        status = {
+            "label": f"{place.name}: unit {unit['Id']}",
+            "state": state,
+            "isEnabled": is_enabled(unit),
+            "isServer": unit["Id"] in servers,
+            "wasStarted": start > 0 and start >= began,
+        }
+        yield found | {"status": None if is_job(unit) else status}
 
 
 def container_states(place: Place, since: float) -> Iterator[Json]:
     for one in place.containers():
-        state, limit = one["State"], one["HostConfig"].get("Memory")
+        name, state, settings = one["Name"].lstrip("/"), one["State"], one["HostConfig"]
         ended, is_up = moment(state["FinishedAt"]), state["Running"] and not state["Restarting"]
+        status = {
+            "label": f"{place.name}: container {name}",
+            "state": container_state(one),
+            # No other policy starts a container again that was stopped.
+            "isEnabled": settings["RestartPolicy"]["Name"] == "always",
+            "isServer": bool(settings.get("PortBindings")),
+            "wasStarted": moment(state["StartedAt"]) >= int(since),
+        }
         # Docker counts only the restarts that it has made by itself, and forgets when the run before began.
-        has_died = ended >= int(since) and (one["RestartCount"] > 0 or not is_up)
+        has_died = ended >= int(since) and (one["RestartCount"] > 0 or not is_up) and status["state"] != "ended"
         how = f"exit {state['ExitCode']}" if not is_up else "ended"
         death = {"id": state["FinishedAt"], "how": how, "lived": max(0, ended - since), "count": one["RestartCount"]}
-        yield service(
-            f"container {one['Name'].lstrip('/')} on {place.name}",
+        found = service(
+            f"container {name} on {place.name}",
             time.time() - moment(state["StartedAt"]) if is_up else None,
             state["Restarting"],
             death if has_died else None,
-            str(limit) if limit else None,
+            str(settings["Memory"]) if settings.get("Memory") else None,
         )
+        is_one_off = (one["Config"].get("Labels") or {}).get("com.docker.compose.oneoff") == "True"
+        yield found | {"status": None if is_one_off or settings.get("AutoRemove") else status}
 
 
 def pod_states(place: Place, since: float) -> Iterator[Json]:
@@ -177,7 +315,7 @@ def machine_logs(place: Place) -> Iterator[tuple[str, str]]:
         yield f"Failed unit {unit['Id']}", place.log("journalctl", "--no-pager", "-n", LINES, "--unit", unit["Id"])
     for one in sorted(place.containers(), key=lambda one: one["State"]["Status"] == "running")[:MOST_LOGS]:
         title = f"Container {one['Name'].lstrip('/')} ({one['State']['Status']})"
-        yield title, place.log("docker", "logs", "--tail", LINES, one["Id"])
+        yield title, place.log(one["engine"], "logs", "--tail", LINES, one["Id"])
 
 
 def suspect_containers(place: Place) -> list[tuple[Json, Json, bool]]:
@@ -222,7 +360,9 @@ def own_output(place: Place, unit: str, since: float) -> str:
     lines = place.ask("journalctl", "--output=json", "--all", "-n", LINES, f"--since=@{since:.3f}", "--unit", unit)
     entries = [one for one in map(json.loads, lines.splitlines()) if isinstance(one.get("MESSAGE"), str)]
     own = [one for one in entries if one.get("_PID") != "1"]
-    return "\n".join(one["MESSAGE"] for one in own or entries)
+    # systemd notices no failure of a script of init.d, and then says only that it has started it.
+    has_failed = any(one.get("MESSAGE_ID") == FAILED for one in entries)
+    return "\n".join(one["MESSAGE"] for one in own or (entries if has_failed else [])) or NO_OUTPUT
 
 
 def is_too_young(status: Json) -> bool:
@@ -234,11 +374,14 @@ def is_too_young(status: Json) -> bool:
 
 def errors(place: Place, since: float) -> Iterator[Json]:
     """The services that have died and are not well again, and the pods that are not ready, each with its output."""
-    for state in [*unit_states(place, since, only_deaths=True), *container_states(place, since)]:
+    engines = {one["Name"].lstrip("/"): one["engine"] for one in place.containers()}
+    for state in [*unit_states(place, since, only_deaths=False), *container_states(place, since)]:
         if state["death"] and (state["uptime"] is None or state["death"]["count"] > 1):
             kind, name = state["name"].split()[:2]
-            is_unit = kind == "unit"
-            output = own_output(place, name, since) if is_unit else place.log("docker", "logs", "--tail", LINES, name)
+            if kind == "unit":
+                output = own_output(place, name, since)
+            else:
+                output = place.log(engines.get(name, "docker"), "logs", "--tail", LINES, name)
             yield {"name": state["name"], "hasDied": True, "output": output}
     for meta, status, has_died in suspect_containers(place):
         if not status.get("ready"):
@@ -251,8 +394,8 @@ def errors(place: Place, since: float) -> Iterator[Json]:
             yield {"name": name, "hasDied": has_died and "running" not in status["state"], "output": output}
 
 
-def main(name: str, timeout: str, verb: str, seconds: str = "0") -> None:
-    place, since = Place(name, float(timeout)), time.time() - float(seconds)
+def main(name: str, timeout: str, verb: str, period: str = "0") -> None:
+    place, since = Place(name, float(timeout)), time.time() - float(period)
     states = (unit_states(place, since, verb == "deaths"), container_states(place, since), pod_states(place, since))
     sources = {"logs": [logs(place)], "errors": [errors(place, since)]}.get(verb, list(states))
     print(json.dumps([one for found in sources for one in found]))

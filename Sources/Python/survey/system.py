@@ -55,7 +55,8 @@ def read_units(place: Place) -> None:
     # Describing every unit would take systemd most of a second.
     running = place.ask("systemctl", "list-units", "--plain", "--no-legend", "--state=running,waiting")
     names = {line.split()[0] for line in running.splitlines()}
-    names |= {os.path.basename(link) for link in glob.glob("/etc/systemd/system/*.wants/*")}
+    for folder in "/etc/systemd/system", "/run/systemd/generator.late":
+        names |= {os.path.basename(link) for link in glob.glob(f"{folder}/*.wants/*")}
     asked = sorted(
         name for name in names if re.search(r"[^@]\.(service|timer|socket)$", name) and not PASSING.match(name)
     )
@@ -63,7 +64,7 @@ def read_units(place: Place) -> None:
     processes = defaultdict(list)
     for pid, process in place.processes.items() if place.is_first else ():
         processes[unit_of(pid)].append(process)
-    wanted += ",User,ExecMainCode,ExecMainStatus,ExecMainExitTimestampMonotonic,ActiveExitTimestampMonotonic"
+    wanted += ",SubState,User,ExecMainCode,ExecMainStatus,ExecMainExitTimestampMonotonic,ActiveExitTimestampMonotonic"
     shown = place.ask("systemctl", "show", "--all", wanted, "--", "multi-user.target", *asked)
     for block in shown.split("\n\n"):
         unit = dict(line.partition("=")[::2] for line in block.splitlines())
@@ -74,11 +75,14 @@ def read_units(place: Place) -> None:
         script = unit["SourcePath"].partition("/etc/init.d/")[2]
         is_enabled = unit["UnitFileState"] == "enabled" or bool(script and glob.glob(f"/etc/rc[2-5].d/S??{script}"))
         is_on_demand = bool(unit["TriggeredBy"]) or unit.get("Type") == "dbus"
-        runs = unit["ActiveState"] in ("active", "reloading")
+        # The unit of a script stays active when its last process is gone.
+        runs = unit["ActiveState"] in ("active", "reloading") and not (script and unit["SubState"] == "exited")
         if is_enabled or (runs and not is_on_demand and unit["UnitFileState"] != "transient"):
             states = ["runs" if runs else None, "starts at boot" if is_enabled else None]
             about = {"file": unit["FragmentPath"], "pid": unit.get("MainPID", "0"), "start": unit["InvocationID"]}
             about |= belongings(processes[unit["Id"]], unit.get("User", ""))
+            if unit["SubState"] == "running" and about["pid"] == "0":
+                about["main process"] = "unknown"
             if has_ended_by_itself(unit):
                 about["ended"] = "by itself"
             place.add("timer" if unit["Id"].endswith(".timer") else "unit", unit["Id"], states, about=about)

@@ -83,18 +83,12 @@ package struct KeptData: Sendable {
     ///
     /// - Parameters:
     ///   - changed: The survey just before the reboot, when the change is already applied.
-    ///   - base: The survey before the change. It is used only to find the units that the change has stopped.
     ///   - booted: The survey after the reboot.
-    package mutating func addServices(of changed: LabSurvey, base: LabSurvey, booted: LabSurvey, churn: Churn)
-    {
+    package mutating func addServices(of changed: LabSurvey, booted: LabSurvey, churn: Churn) {
         let kinds: Set<LabSurvey.Kind> = [.unit, .timer, .container, .workload, .port, .firewall]
-        let unitsMeantToRun = base.runningEnabledUnits.subtracting(changed.unitsThatEnded(since: base))
-        for var item in changed.items where kinds.contains(item.kind) {
+        for item in changed.items where kinds.contains(item.kind) {
             // Skip a service that is slow to start even in a quiet run, because the change is not to blame for that.
             guard !churn.boot.late.contains(item.label) else { continue }
-            // If the change has stopped a unit but left it enabled, expect the unit to run again after the reboot.
-            let isStoppedButEnabled = item.states == [.startsAtBoot]
-            if isStoppedButEnabled, unitsMeantToRun.contains(item.id) { item.states.append(.runs) }
             before.items.append(item)
         }
         // The comparison reports each service that is in `before` but not in `after`.
@@ -254,13 +248,6 @@ package struct KeptData: Sendable {
 }
 
 extension LabSurvey {
-    /// The ids of the units that run, and that also start at boot.
-    fileprivate var runningEnabledUnits: Set<String> {
-        let running = items(.unit).filter { $0.states.contains(.runs) }
-        let enabled = items.filter { $0.states.contains(.startsAtBoot) }
-        return Set(running.map(\.id)).intersection(enabled.map(\.id))
-    }
-
     /// Returns the ids of the units that ran in the earlier survey, and have since exited by themselves.
     ///
     /// A unit that was restarted in between has another start time, and is left out.

@@ -23,6 +23,8 @@ package struct SavedData: Codable, Sendable {
         package var leavesCopy = false
         /// Whether the job has read a file that the change has written, such as the job's own script.
         package var readsChangedFile = false
+        /// Whether one of those files is a program, and not only a setting; nil in older records.
+        package var runsChangedProgram: Bool?
 
         package var verb: String { neverRuns == true ? "never runs" : "fails" }
 

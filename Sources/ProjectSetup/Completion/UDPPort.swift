@@ -1,0 +1,48 @@
+import JobWatching
+
+/// A UDP port on which a server of the lab can be reached, and which no probe and no question asks.
+struct UDPPort: Equatable {
+    let number: Int
+    let machine: String
+    /// The unit that has opened it; nil if the kernel has, as for WireGuard.
+    let unit: FoundService?
+
+    /// Prints the address of each UDP socket that listens, its program and its unit.
+    private static let list = #"""
+        ss -Hlnup | while read -r _ _ _ address _ owner; do
+            [[ $owner =~ \"([^\"]*)\",pid=([0-9]+) ]] || { echo "$address"; continue; }
+            unit=$(grep -oE '[^/]+\.service' "/proc/${BASH_REMATCH[2]}/cgroup" | head -n 1 || true)
+            echo "$address ${BASH_REMATCH[1]// /-} $unit"
+        done
+        """#
+
+    static func all(in lab: RunningLab) async throws -> [UDPPort] {
+        let lines = try await lab.lines(on: lab.machines) { _ in list }
+        return lab.machines.flatMap { all(in: lines[$0] ?? [], on: $0) }
+    }
+
+    static func all(in lines: [String], on machine: String) -> [UDPPort] {
+        var found: [Int: UDPPort] = [:]
+        for fields in lines.map({ $0.split(separator: " ").map(String.init) }) {
+            guard let address = fields.first, !address.hasPrefix("127."), !address.hasPrefix("[::1]"),
+                let number = address.split(separator: ":").last.flatMap({ Int($0) })
+            else { continue }
+            let unit = fields.count > 2 ? FoundService(unit: fields[2], on: machine) : nil
+            // Docker opens the ports of its containers.
+            let isStock = unit?.isStock == true && unit?.name != "docker"
+            // DHCP's clients have ports of their own. Other clients get a random one, from 32768 on.
+            let isClient =
+                [68, 546].contains(number) || (number >= 32768 && fields.count > 1 && unit?.name != "docker")
+            // DNS is asked over UDP too.
+            guard !isStock, !isClient, number != 53 else { continue }
+            found[number] = UDPPort(number: number, machine: machine, unit: unit)
+        }
+        return found.sorted { $0.key < $1.key }.map(\.value)
+    }
+
+    /// The sentence that says that it is not covered.
+    var gap: String {
+        "nobody asks UDP port \(number) on \(machine)\(unit.map { " (\($0.name))" } ?? ""); "
+            + "next: add a probe that asks it as a client would"
+    }
+}

@@ -1,0 +1,106 @@
+import Evidence
+import Surveys
+import Testing
+
+@testable import Judges
+
+/// Gives one service each state before and after a harmless change or a right recovery.
+struct ServicesCheckTests {
+    private static let label = "office: unit worker.service"
+
+    private static func worker(
+        _ state: ServiceStatus.State, enabled: Bool = true, server: Bool = false, started: Bool = false
+    ) -> ServiceStatus {
+        ServiceStatus(label: label, state: state, isEnabled: enabled, isServer: server, wasStarted: started)
+    }
+
+    private func verdict(
+        _ before: ServiceStatus?, _ after: ServiceStatus?, booted: ServiceStatus? = nil,
+        in name: String = "apply-new-release", edit: (inout CaseRecord) -> Void = { _ in }
+    ) async throws -> Verdict {
+        var record = try await ReplayTests.record(name)
+        var services = ServicesRecord(before: [before].compactMap(\.self))
+        services.after = [after].compactMap(\.self)
+        services.afterBoot = booted.map { [$0] }
+        record.survey?.services = services
+        edit(&record)
+        return Ruling.verdict(on: record)
+    }
+
+    @Test(
+        arguments: [
+            (nil, worker(.died, started: true), "has died"),
+            (nil, worker(.died, enabled: false, started: true), "has died"),
+            (worker(.runs), worker(.died), "has died"),
+            (worker(.died, enabled: false), worker(.died, started: true), "has died"),
+            (worker(.runs), worker(.stopped), "is enabled, but no longer runs"),
+            (worker(.runs), worker(.skipped), "does not start"),
+            (worker(.runs, server: true), worker(.ended, started: true), "has ended, and no longer listens"),
+        ] as [(ServiceStatus?, ServiceStatus, String)])
+    func `a service that is down fails the change`(
+        before: ServiceStatus?, after: ServiceStatus, words: String
+    )
+        async throws
+    {
+        let found = try await verdict(before, after)
+        #expect(
+            found.result == .failed && found.reason.hasPrefix("\(Self.label) \(words)"), "\(found.reason)")
+    }
+
+    @Test(
+        arguments: [
+            (worker(.runs), nil), (worker(.runs), worker(.stopped, enabled: false)),
+            (worker(.runs), worker(.died, enabled: false)), (worker(.runs), worker(.ended)),
+            (worker(.runs), worker(.idle)), (worker(.died), worker(.died)),
+            (worker(.starting), worker(.died)),
+            (worker(.skipped), worker(.skipped)), (nil, worker(.ended, started: true)),
+        ] as [(ServiceStatus?, ServiceStatus?)])
+    func `a service may be retired, end well, or be as broken as before`(
+        before: ServiceStatus?, after: ServiceStatus?
+    ) async throws {
+        let found = try await verdict(before, after)
+        #expect(found.result == .passed && found.warnings == nil, "\(found.reason)")
+    }
+
+    @Test func `a service that is only enabled warns, and must run after the boot`() async throws {
+        let starts = try await verdict(nil, Self.worker(.unstarted), booted: Self.worker(.runs))
+        #expect(
+            starts.result == .passed && starts.warnings == ["\(Self.label) is enabled, but was not started."])
+        for state in [ServiceStatus.State.died, .unstarted] {
+            let found = try await verdict(nil, Self.worker(.unstarted), booted: Self.worker(state))
+            #expect(found.result == .failed && found.reason.hasPrefix("the change does not survive a boot"))
+        }
+    }
+
+    @Test func `a declaration and an older schema let a dead service pass, and say so`() async throws {
+        let dead = Self.worker(.died, started: true)
+        let declared = try await verdict(nil, dead) { $0.rules?.mayDiffer = [Self.label] }
+        #expect(declared.result == .passed && declared.change?.count(of: .declared) == 1)
+        let older = try await verdict(nil, dead) { $0.change?.isEnforced = false }
+        #expect(older.result == .passed && older.warnings?.first?.hasPrefix("With `schema: 4`") == true)
+    }
+
+    @Test func `a service that lacks a file of production is unproven`() async throws {
+        let found = try await verdict(nil, Self.worker(.died, started: true)) {
+            $0.survey?.services?.lackOfLab = .unproven(.check, "the lab does not have the file /etc/key")
+        }
+        #expect(found.result == .unproven && found.reason.contains("/etc/key"))
+    }
+
+    @Test func `a recovery fails if a service that it has started is dead`() async throws {
+        let dead = try await verdict(nil, Self.worker(.died, started: true), in: "right-database")
+        #expect(dead.result == .failed && dead.reason.contains("worker.service has died"))
+        let running = try await verdict(nil, Self.worker(.runs, started: true), in: "right-database")
+        #expect(running.result == .passed)
+    }
+
+    @Test func `what the change has done is warned of before its jobs, and the base comes last`() async throws
+    {
+        let found = try await verdict(nil, Self.worker(.unstarted), in: "apply-old-files") {
+            $0.change?.refusedBefore = ["office": "refused"]
+        }
+        let warnings = try #require(found.warnings)
+        #expect(warnings.first?.hasPrefix(Self.label) == true && warnings.last?.contains("SSH") == true)
+        #expect(warnings.dropFirst().first?.contains("may delete old files") == true)
+    }
+}
