@@ -72,8 +72,7 @@ struct ChangeCheck {
         var report = Verdict.ChangeReport()
         report.mayDiffer = record.rules?.mayDiffer ?? []
         report.notApplied = change.notApplied
-        // A file with a skipped play may have other plays that did run.
-        if change.appliesNothing, !MissedPlays.areAmong(change.notApplied) { report.appliesNothing = true }
+        if change.appliesNothing { report.appliesNothing = true }
         report.planDigests = record.draft.change?.planDigests
         report.effects = (record.draft.change?.effects ?? []) + (summary?.effects ?? [])
         report.restoringDrills = summary?.restoringDrills(among: change.drills) ?? [:]

@@ -45,7 +45,11 @@ package struct ChangeRecord: Codable, Sendable {
     package var workloads: WorkloadRecord?
 
     /// Whether none of the changed files could take effect in the lab.
-    package var appliesNothing: Bool { fileCount > 0 && notApplied.count == fileCount }
+    ///
+    /// A file with a skipped play may have other plays that did run.
+    package var appliesNothing: Bool {
+        fileCount > 0 && notApplied.count == fileCount && !MissedPlays.areAmong(notApplied)
+    }
 
     package init(isEnforced: Bool, drills: [String: Targets], fileCount: Int) {
         self.isEnforced = isEnforced
