@@ -59,7 +59,8 @@ struct AnswersCheckTests {
         let time = Answer(
             kind: .udp, place: machine, name: "UDP port 123", outcome: .works, port: 123, service: "chrony")
         let found = try await replay(name) { record in
-            record.answers?.rounds = (record.answers?.rounds ?? []).map { round in
+            let rounds = record.answers?.rounds ?? []
+            record.answers?.rounds = rounds.map { round in
                 var answers = round.answers
                 answers.all.append(time)
                 return .init(answers, wait: round.wait, isAfterBoot: round.isAfterBoot)
