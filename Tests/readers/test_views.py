@@ -14,7 +14,8 @@ def survey_pod(machine, uid, script):
     home = f"/var/lib/kubelet/pods/{uid}"
     claim = f"{home}/volumes/kubernetes.io~csi/pv/mount"
     machine.run(f"mount -m --bind /run/disk {claim}; mkdir -p {home}/containers/app; touch {home}/containers/app/log")
-    script = f"""mount -t tmpfs tmpfs /srv; mkdir /srv/data /srv/store; touch /srv/log; claim={claim}; cd /
+    script = f"""mount -t tmpfs tmpfs /srv; mkdir /srv/data /srv/store; touch -d 2020-01-01 /srv/data /srv/log
+        claim={claim}; cd /
         mount --bind {home}/containers/app/log /srv/log; {script}
         for other in $(grep -o '/var/lib/kubelet/[^ ]*/mount' /proc/self/mounts) /run/disk; do umount $other; done
         touch /run/{uid}; exec sleep 600"""

@@ -9,7 +9,7 @@ services:
   backup:
     <<: *busybox
     command: [/busybox, sleep, "9999999"]
-    volumes: ["photos:/backup/photos:ro", "/srv/scans:/backup/scans:ro"]
+    volumes: ["photos:/backup/photos", "/srv/scans:/backup/scans:ro"]
 volumes:
   photos:
   pictures:
