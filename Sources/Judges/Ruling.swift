@@ -21,6 +21,7 @@ package enum Ruling {
     ///
     /// The case can be a drill, an applied change, or a test that the lab is still like production.
     package static func verdict(on record: CaseRecord) -> Verdict {
+        if let section = GateSection(record) { return section.verdict }
         var verdict = record.draft
         let objectionsOfChecks = objections(to: JudgedCase(record), filling: &verdict)
         let remaining = remainingObjections(among: objectionsOfChecks, of: record, filling: &verdict)
