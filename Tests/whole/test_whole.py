@@ -33,4 +33,9 @@ def test_one_case_of_cluster(drill):
 
 @pytest.mark.lab(minutes=3)
 def test_the_fidelity_gates_of_cluster():
-    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "Canary", "Idempotence", "Parity", "Plan")
+    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "Idempotence", "Parity", "Plan")
+
+
+@pytest.mark.lab(minutes=7)
+def test_the_canary_of_cluster():
+    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "Canary")
