@@ -71,6 +71,15 @@ struct AnswersCheckTests {
         #expect((found.warnings ?? []).contains { $0.contains("firewall") && $0.contains(service) } == warns)
     }
 
+    @Test func `a lost guard can be declared, and the lab's own ports get no note`() async throws {
+        let found = try await replay("charts-home-only-dropped") {
+            $0.rules?.mayDiffer = ["pi1: route https://go.acme.test/*"]
+        }
+        #expect(found.result == .passed, "\(found.reason)")
+        #expect(found.change?.count(of: .declared) == 2)
+        #expect(found.notes?.contains { $0.hasPrefix("Only the port") } != true)
+    }
+
     @Test func `with real backups, no address and no line of a log is shown`() async throws {
         for isWithheld in [false, true] {
             let found = try await replay("post-mail-refused") { record in

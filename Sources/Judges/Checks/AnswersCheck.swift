@@ -192,8 +192,13 @@ struct AnswersCheck: Check {
 
     /// Adds notes about the answers that could not be compared in full.
     private func noteLimits(in verdict: inout Verdict) {
+        // The built-in cluster's own programs say nothing about production.
+        let ownUnits = judged.record.survey?.origins?.ofTheBase ?? []
+        let byPort = asked.base.knownOnlyByPort.filter { name in
+            !ownUnits.contains("\(name.prefix { $0 != " " }).service")
+        }
         let limits = [
-            "Only the port of these services was asked": asked.base.knownOnlyByPort,
+            "Only the port of these services was asked": byPort,
             "Nobody asks the UDP ports of these services": udpServices.values.joined().sorted(),
             "These gave no answer in time, even before \(judged.record.event)": asked.base.timeouts,
             "These answers vary by themselves, and were not compared": asked.base.varying,
