@@ -3,6 +3,10 @@
 charts-sub-path:
   {lab: charts, change: sub-path, result: failed,
    says: ["claim links/links: is hidden from container links in pod links/links, which had 500 rows in /data"]}
+charts-hidden-documents:
+  {lab: charts, change: hidden-documents, result: failed,
+   says: ["claim shop/documents: is hidden from container shop in pod shop/shop, which had 41 files in /documents"]}
+charts-claim-name: {lab: charts, change: claim-name, result: failed, says: ["claim links/links: deleted with 500 rows"]}
 charts-ok-moved-mount: {lab: charts, change: ok-moved-mount, result: passed}
 
 gallery-other-volume:
