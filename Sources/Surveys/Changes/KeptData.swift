@@ -29,6 +29,7 @@ package struct KeptData: Sendable {
 
     /// Reduces the surveys before (`first`) and after (`last`) a change to their data.
     package init(from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
+        let first = first.withoutCountersOfRepositories(addedIn: last)
         let earlier = first.itemsByID
         let impact = Impact(of: CaseHistory(), from: earlier, to: last.itemsByID, churn: churn)
         changeOnAMachine = impact.changeOnAMachine

@@ -8,7 +8,7 @@ package struct Origins: Codable, Sendable {
     ///
     /// They do not count as data, because they can be deployed again from the repository.
     package var inRepository: Set<String> = []
-    /// The folders of the built-in cluster's own programs, such as `/opt/gitops`, which contain none of the user's data.
+    /// The folders and systemd units of the built-in cluster's own programs, which contain none of the user's data.
     package var ofTheBase: [String] = []
     /// The files that the backup jobs wrote before the change, by their machines.
     package var backups: [String: Set<String>] = [:]
