@@ -21,6 +21,12 @@ struct NewRepositoryTests {
         return Ruling.verdict(on: record)
     }
 
+    @Test func `it is no overwritten data`() async throws {
+        let found = Ruling.verdict(on: try await ReplayTests.record("canary-right"))
+        #expect(found.result == .passed, "\(found.reason)")
+        #expect(found.change?.restoringDrills.isEmpty == true, "the gate would require these drills")
+    }
+
     @Test(arguments: ["passwd", "num_repos"])
     func `it excuses no other cell, and no other number`(column: String) async throws {
         let found = try await verdict(withOther: column)
