@@ -172,7 +172,7 @@ extension Verdict {
     }
 
     /// Whether clients have written to the lab; of the fidelity gates, only one that changes the lab has them.
-    package var hasClients: Bool { kind != .gate || ledger.lost != nil }
+    package var hasClients: Bool { kind != .gate || (change != nil && ledger.lost != nil) }
 
     /// Reads a `verdict.json`.
     ///
