@@ -79,6 +79,30 @@ spec:
       http:
         paths: [{path: /, pathType: Prefix, backend: {service: {name: notice, port: {number: 80}}}}]
 """
+PRIORITY = """apiVersion: traefik.io/v1alpha1
+kind: IngressRoute
+metadata: {name: api}
+spec:
+  entryPoints: [websecure]
+  routes:
+    - kind: Rule
+      match: Host(`go.acme.test`) && PathPrefix(`/api`)
+      priority: 200
+      services: [{name: links, port: 4567}]
+  tls: {}
+"""
+TO_HTTPS = """apiVersion: traefik.io/v1alpha1
+kind: Middleware
+metadata: {name: extra}
+spec: {redirectRegex: {regex: "^https?://(.*)", replacement: "https://${1}"}}
+"""
+HEADERS = """apiVersion: traefik.io/v1alpha1
+kind: Middleware
+metadata: {name: extra}
+spec: {headers: {frameDeny: true, contentTypeNosniff: true}}
+"""
+ENTRANCE = "    traefik.ingress.kubernetes.io/router.entrypoints: websecure\n"
+WITH_MIDDLEWARE = (SHOP + "routes.yaml", ENTRANCE + "spec:", ENTRANCE + GUARD + "shop-extra@kubernetescrd\nspec:")
 
 
 def liveness(action):
@@ -145,4 +169,44 @@ CHANGES = {
         ("argocd/values.yaml", "  shop: {}\n", "  shop: {}\n  notice: {repo: fleet, path: notice}\n"),
     ],
     "ok-policy": [(VAULT, POLICY, POLICY + '    path "kvv2/metadata/shop/*" { capabilities = ["read", "list"] }\n')],
+    # Each of these is modelled on a public report. `node-selector` must be unproven, and the others must fail.
+    # Systemorph/MeshWeaver#650
+    "empty-dir": [(SHOP + "app.yaml", "persistentVolumeClaim: {claimName: documents}", "emptyDir: {}")],
+    # deckhouse/deckhouse#6368
+    "probe-without-curl": [
+        (LINKS + "app.yaml", READY, READY + liveness("exec: {command: [curl, -f, localhost:4567]}"))
+    ],
+    # cosmo-workspace/cosmo#768
+    "route-priority": [(LINKS + "api.yaml", None, PRIORITY)],
+    # seaweedfs/seaweedfs#7215
+    "node-selector": [
+        (
+            LINKS + "app.yaml",
+            "      containers:\n",
+            "      nodeSelector: {kubernetes.io/arch: amd64}\n      containers:\n",
+        )
+    ],
+    # ptrlrd/spire-codex#913
+    "read-only-mount": [(SHOP + "app.yaml", "mountPath: /documents}", "mountPath: /documents, readOnly: true}")],
+    # traefik/traefik#2925
+    "redirect-loop": [(SHOP + "middleware.yaml", None, TO_HTTPS), WITH_MIDDLEWARE],
+    # These are harmless changes of the same kinds.
+    "with-liveness": [
+        (LINKS + "app.yaml", READY, READY + liveness("httpGet: {path: /api/version, port: web}")),
+        (
+            SHOP + "app.yaml",
+            "          volumeMounts:",
+            liveness("exec: {command: [pidof, httpd]}") + "          volumeMounts:",
+        ),
+    ],
+    "with-headers": [(SHOP + "middleware.yaml", None, HEADERS), WITH_MIDDLEWARE],
+    "with-two-replicas": [(SHOP + "app.yaml", "  selector: {matchLabels", "  replicas: 2\n  selector: {matchLabels")],
+    "with-new-names": [
+        (
+            LINKS + "app.yaml",
+            "kind: Deployment\nmetadata: {name: links}",
+            "kind: Deployment\nmetadata: {name: shortener}",
+        ),
+        (LINKS + "routes.yaml", "  name: links\n  annotations:", "  name: links-home\n  annotations:"),
+    ],
 }

@@ -3,8 +3,21 @@
 APP = "Fixtures/cluster/iac/app/main.tf"
 OWN_SECRETS = 'path "kvv2/data/${var.name}/*" { capabilities = ["read"] }'
 EVERYTHING = 'path "*" { capabilities = ["create", "read", "update", "delete", "list", "sudo"] }'
+HOOK = """apiVersion: batch/v1
+kind: Job
+metadata:
+  name: migrate
+  annotations: {argocd.argoproj.io/hook: PreSync}
+spec:
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      containers: [{name: migrate, image: "lab.test/python:1", command: [/usr/bin/python3, -c, "exit(3)"]}]
+"""
 
 CHANGES = {
+    "failing-hook": [("Fixtures/cluster/repositories/erp/chart/templates/migrate.yaml", None, HOOK)],
     "policy-typo": [(APP, "kvv2/data/${var.name}", "kvv2/${var.name}")],
     "new-ca": [
         (

@@ -1,0 +1,62 @@
+import Evidence
+import Testing
+
+@testable import Judges
+
+/// Judges recorded changes of charts again, with declarations, another schema or another base.
+struct WorkloadCheckTests {
+    private func replay(_ name: String, _ edit: (inout CaseRecord) throws -> Void = { _ in }) async throws
+        -> Verdict
+    {
+        var record = try await ReplayTests.record("charts-\(name)")
+        try edit(&record)
+        return Ruling.verdict(on: record)
+    }
+
+    @Test(arguments: ["liveness", "restart-target"])
+    func `the advised entry is enough, and is listed for the approval`(name: String) async throws {
+        let entries = try await replay(name).reason.matches(of: /--may-differ '(.*?)'/).map { String($0.1) }
+        let found = try await replay(name) { $0.rules?.mayDiffer = entries }
+        #expect(found.result == .passed, "\(found.reason)")
+        #expect(found.change?.count(of: .declared) == 1)
+    }
+
+    @Test(arguments: ["liveness", "restart-target", "network-policy"])
+    func `an older schema only warns`(name: String) async throws {
+        let found = try await replay(name) { $0.change?.isEnforced = false }
+        #expect(found.result == .passed, "\(found.reason)")
+        #expect(found.warnings?.contains { $0.hasPrefix("With `schema: 4`, the change would") } == true)
+    }
+
+    @Test func `a lease that the base has not renewed either is not blamed on the change`() async throws {
+        let found = try await replay("restart-target") { record in
+            let after = try #require(record.change?.workloads?.after)
+            var same = WorkloadRecord(before: after, oldContainers: [])
+            same.after = after
+            record.change?.workloads = same
+        }
+        #expect(found.result == .passed, "\(found.reason)")
+    }
+
+    @Test func `a probe that could not be tried is no pass`() async throws {
+        let found = try await replay("liveness") {
+            $0.change?.workloads?.trials = [
+                .init(name: "liveness probe of a/b", error: "gRPC", wasTried: false)
+            ]
+        }
+        #expect(found.result == .unproven && found.reason.contains("could not be tried"))
+    }
+
+    @Test func `what the lab ignores is offered for an approval`() async throws {
+        let found = try await replay("network-policy")
+        #expect(found.cause == .notApplied && found.change?.appliesNothing != true)
+        #expect(found.change?.notApplied.map(\.path) == ["NetworkPolicy shop/only-this-namespace"])
+    }
+
+    @Test func `the survey finds it in a chart that could not be rendered`() async throws {
+        let found = try await replay("network-policy") {
+            $0.change?.ignored = IgnoredRecord(IgnoredFields(["network policies": ["NetworkPolicy"]]))
+        }
+        #expect(found.change?.notApplied.map(\.path) == ["NetworkPolicy shop/only-this-namespace"])
+    }
+}
