@@ -11,7 +11,9 @@ struct UncoveredTests {
         script.about = ["pid": "0", "main process": "unknown"]
         var oneshot = LabSurvey.Item(.unit, "filter.service", in: "box", states: [.runs])
         oneshot.about = ["pid": "0"]
-        let found = FoundService.all(in: LabSurvey(items: [script, oneshot]), started: [])
+        var socket = script
+        socket.name = "dbus.socket"
+        let found = FoundService.all(in: LabSurvey(items: [script, oneshot, socket]), started: [])
         #expect(found == [FoundService(unit: "beacon", on: "box")])
         #expect(
             found.first?.probe.script == "systemctl show --value --property=SubState beacon | grep -x running"

@@ -35,7 +35,7 @@ struct FoundService: Sendable, Hashable {
                 name: item.name, machine: item.place, manager: hasDocker ? "docker" : "podman")
         }
         let units = survey.items(.unit).filter {
-            $0.states.contains("runs")
+            $0.states.contains("runs") && $0.name.hasSuffix(".service")
                 && ($0.about["pid", default: "0"] != "0" || $0.about["main process"] != nil)
         }
         .map { item in
