@@ -88,9 +88,14 @@ struct ServicesCheckTests {
     }
 
     @Test func `a recovery fails if a service that it has started is dead`() async throws {
-        let dead = try await verdict(nil, Self.worker(.died, started: true), in: "right-database")
+        func recovery(leaving state: ServiceStatus.State) async throws -> Verdict {
+            try await verdict(nil, Self.worker(state, started: true), in: "right-database") {
+                $0.rules?.accountsForDamage = true
+            }
+        }
+        let dead = try await recovery(leaving: .died)
         #expect(dead.result == .failed && dead.reason.contains("worker.service has died"))
-        let running = try await verdict(nil, Self.worker(.runs, started: true), in: "right-database")
+        let running = try await recovery(leaving: .runs)
         #expect(running.result == .passed)
     }
 
