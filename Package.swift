@@ -5,8 +5,25 @@ import PackageDescription
 let warnings: [SwiftSetting] =
     Context.environment["SWIFT_WARNINGS_AS_ERRORS"] == "1" ? [.treatAllWarnings(as: .error)] : []
 
+/// Shortens a debug build: the compiler does not check its own output, and writes only the lines of a crash's backtrace.
+///
+/// Remove `-gline-tables-only` to see variables in a debugger. Another compiler may not know these options, and a package
+/// that is a dependency must not have unsafe ones.
+var quickBuild: [SwiftSetting] {
+    #if os(Linux) && compiler(>=6.3) && !compiler(>=6.4)
+        guard !Context.packageDirectory.contains("/checkouts/") else { return [] }
+        let options = [
+            "-gline-tables-only", "-disable-llvm-verify", "-sil-verify-none",
+            "-disable-incremental-llvm-codegen",
+        ]
+        return [.unsafeFlags(options.flatMap { ["-Xfrontend", $0] }, .when(configuration: .debug))]
+    #else
+        return []
+    #endif
+}
+
 let strict: [SwiftSetting] =
-    warnings + [
+    warnings + quickBuild + [
         .enableUpcomingFeature("ExistentialAny"),
         .enableUpcomingFeature("InternalImportsByDefault"),
         .enableUpcomingFeature("MemberImportVisibility"),
@@ -159,6 +176,8 @@ let package = Package(
         .executableTarget(name: "keyless"),
         .executableTarget(
             name: "prefetch", dependencies: ["LabTools", "ContainerProvider"], swiftSettings: strict),
+        .executableTarget(
+            name: "prebuild", dependencies: ["DrillKit", "DrillRunner", "keyless"], swiftSettings: strict),
         .executableTarget(name: "drill-gate", dependencies: ["Gate", argumentParser], swiftSettings: strict),
         .executableTarget(
             name: "drillctl",

@@ -12,7 +12,7 @@ import Testing
         "Machines", "Operator", "ProjectSetup", "Runbooks", "keyless", "ledger-client", "StrictYAML",
         "DrillManifest",
         "QEMUProvider", "ContainerProvider", "DrillEngine", "DrillComponents", "DrillRunner", "Surveys",
-        "Basics", "HostDoctor", "Python", "CCrypto", "Judges", "LabTools", "prefetch",
+        "Basics", "HostDoctor", "Python", "CCrypto", "Judges", "LabTools", "prefetch", "prebuild",
         "LabInfrastructure", "LabComponents", "ManifestRuntime", "Questions", "JobWatching",
     ]
     private static let lab = ProfileMaterials(profile: "lab", hasManifest: false)

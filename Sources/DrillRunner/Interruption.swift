@@ -1,5 +1,6 @@
+import Basics
 import Dispatch
-import DrillKit
+import DrillEngine
 import Foundation
 import Machines
 import Synchronization
@@ -8,11 +9,11 @@ import Synchronization
 ///
 /// A signal runs no `defer`, so a dispatch source does the cleaning up. After SIGKILL, the sandboxes' lifelines end
 /// their processes, and the next start removes what is left.
-enum Interruption {
+package enum Interruption {
     private static let source = Mutex<(any DispatchSourceSignal)?>(nil)
 
     /// Watches for SIGINT from now on; further calls do nothing.
-    static func watch() {
+    package static func watch() {
         source.withLock { source in
             guard source == nil else { return }
             source = onSignal(SIGINT) {
