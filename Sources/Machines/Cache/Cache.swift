@@ -26,7 +26,7 @@ public struct Cache: Sendable {
                 "DRILL_CACHE", in: environment, otherwise: "\(home)/.cache/recovery-drills"))
     }
 
-    /// Whether ``entry(kind:key:deadline:progress:build:)`` throws ``Missing`` where it would build.
+    /// Whether ``entry(kind:key:deadline:progress:build:)`` throws ``Missing`` where it would build, or wait for a build.
     @TaskLocal static var onlyFinds = false
 
     /// An entry is not in the cache, and was not to be built.
@@ -51,7 +51,14 @@ public struct Cache: Sendable {
         try HostFiles.makePrivateFolder("\(root)/\(kind)")
         let claim = CacheClaim(place: place)
         while true {
-            switch try await claim.take(within: deadline, progress: progress) {
+            let outcome: CacheClaim.Outcome
+            do {
+                outcome = try await claim.take(
+                    within: Self.onlyFinds ? .seconds(1) : deadline, progress: progress)
+            } catch is WaitError where Self.onlyFinds {
+                throw Missing()
+            }
+            switch outcome {
             case .found(let use): return CacheEntry(place: place, use: use)
             case .mine(let lock):
                 defer { lock.release() }

@@ -72,6 +72,7 @@ extension Runner {
     /// Concludes, and ends the command if no case could begin.
     func hasPassed(expectsAll: Bool = true) throws -> Bool {
         let status = try conclude(expectsAll: expectsAll)
+        Output.flush()
         guard status != .nothingRan else { throw ExitStatus.couldNot }
         return status == .passed
     }

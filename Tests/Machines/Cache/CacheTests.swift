@@ -72,6 +72,17 @@ import Testing
         #expect(!exists(place.staging))
     }
 
+    /// `apply` asks this about its next base, and must not wait for that build.
+    @Test(.timeLimit(.minutes(1))) func anEntryThatIsBeingBuiltCountsAsMissing() async throws {
+        try FileManager.default.createDirectory(atPath: place.staging, withIntermediateDirectories: true)
+        try Data().write(to: URL(filePath: place.lock))
+        let builder = try await Child.holding(place.lock)
+        await #expect(throws: Cache.Missing.self) {
+            try await Cache.$onlyFinds.withValue(true) { try await entry() }
+        }
+        await builder.kill()
+    }
+
     /// A sandbox can write to the folder that it is frozen into, and every restore would follow a link left there.
     @Test(arguments: ["ln -s /etc safe", "ln -s /etc/passwd pi1.state", "mkfifo pi1.state"])
     func whatIsNeitherFileNorFolderIsNotKept(_ left: String) async throws {
