@@ -13,6 +13,8 @@ spec:
   template:
     spec:
       restartPolicy: Never
+      # Only this node has the image.
+      nodeName: pi3
       containers: [{name: migrate, image: "lab.test/python:1", command: [/usr/bin/python3, -c, "exit(3)"]}]
 """
 

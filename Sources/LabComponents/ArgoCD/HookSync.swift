@@ -1,3 +1,4 @@
+import Basics
 package import DrillEngine
 import EmbeddedPython
 
@@ -21,7 +22,15 @@ package struct HookSync: Sendable {
     }
 
     package func sync(_ applications: [String], in testbed: Testbed, within timeout: Duration) async throws {
-        try await testbed.output(of: command("sync", applications), timeout: timeout)
+        do {
+            try await testbed.output(of: command("sync", applications), timeout: timeout)
+        } catch let expired as DrillError where expired.isTimeout {
+            var error = DrillError(
+                "the sync of \(applications.inWords) has not ended within \((timeout * testbed.slowdown).inWords)"
+            )
+            error.isTimeout = true
+            throw error
+        }
     }
 
     private func command(_ name: String, _ arguments: [String]) -> [String] {

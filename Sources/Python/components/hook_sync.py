@@ -54,7 +54,9 @@ def sync(namespace: str, name: str) -> None:
     application = kubectl(namespace, "get", name)
     request = {key: application["status"]["sync"].get(key) for key in ("revision", "revisions")}
     request["syncOptions"] = application["spec"].get("syncPolicy", {}).get("syncOptions")
-    patch = {"operation": {"sync": request, "initiatedBy": {"username": "drillctl"}}}
+    patch: Json = {"operation": {"sync": request, "initiatedBy": {"username": "drillctl"}}}
+    # As Argo CD's own API does. Otherwise this sync inherits the retries and the chosen objects of the last one.
+    patch["status"] = {"operationState": None}
     application = kubectl(namespace, "patch", name, "--type=merge", f"--patch={json.dumps(patch)}")
     # The caller has the deadline.
     while "operation" in application:
