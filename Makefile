@@ -65,7 +65,7 @@ help: ## print this list
 	@printf '  make drill TRACE=../trace.txt  record all sockets, and check that none outside a sandbox uses IP\n'
 	@printf '  make controls FILTER=DoNothing CASES='"'"'folder lost'"'"'           only these cases, with no recovery step\n'
 	@printf '  make controls FILTER=NodeKillControls STEP='"'"'Unseal each'"'"'       only the controls that remove or move the step with these words\n'
-	@printf '  make bench AGAINST=1.6.0       time three commits in a row with that release and with this checkout\n'
+	@printf '  make bench AGAINST=1.7.0       compare this checkout with that release; FILTER chooses first, charts or commits\n'
 	@printf '  make drill KEEP=1              keep the lab at the step that failed\n'
 	@printf '  make drill CLUSTER_RECOVERY=path/to/your/CLUSTER_RECOVERY.md\n'
 
@@ -73,7 +73,7 @@ setup: ## list what this host lacks, then install it
 	@Scripts/setup.sh $(for) $(if $(filter 1,$(ARM64))$(filter arm64,$(DRILL_ARCH)),--arm64)
 
 build: setup ## build everything, tests and drills included
-	@Scripts/build.sh $(filter --chosen-profile,$(for))
+	@Scripts/build.sh $(if $(filter --chosen-profile,$(for)),--chosen-profile '$(if $(filter up,$(MAKECMDGOALS)),start it,run the drills)')
 
 up: build ## start the lab and leave it running, for experiments
 	@$(drillctl) up
@@ -136,7 +136,7 @@ fmt: ## format the Swift code
 
 bench: build ## measure restores, cases and changes; DRILLS='A B' chooses the drills, AGAINST=lab compares, CHANGES=1 only changes
 ifneq ($(filter $(AGAINST),$(file <Scripts/releases.txt)),)
-	@Scripts/bench-commits.py $(AGAINST) $(RUNS)
+	@"$$(bash Scripts/python-venv.sh tests Tests/requirements.txt)/bin/python" Scripts/bench-release.py $(AGAINST) $(or $(RUNS),2) '$(FILTER)'
 else
 	@$(drillctl) bench $(addprefix --drill ,$(DRILLS)) $(addprefix --against ,$(AGAINST)) \
 	  $(if $(filter 1,$(CHANGES)),--changes)

@@ -1,13 +1,19 @@
-"""The project `charts`: a root repository, and one for each of its two apps."""
+"""The project `charts`: a root repository, and one for each of its two apps.
+
+As a program, it makes the project with one change of charts_changes.py, and prints the folder to apply it in.
+"""
 
 import fcntl
 import hashlib
 import shutil
 import subprocess
+import sys
 import tempfile
 from contextlib import contextmanager
 from pathlib import Path
 
+import office_changes
+from charts_changes import CHANGES
 from user_project import Project
 from world import save_image, shell
 
@@ -68,3 +74,9 @@ def charts_project():
     with open(PLACE / "lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield Charts()
+
+
+if __name__ == "__main__":
+    with charts_project() as project:
+        office_changes.make(sys.argv[1], project, CHANGES)
+        print(PLACE / project.edited_repository())

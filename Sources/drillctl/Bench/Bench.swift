@@ -53,7 +53,7 @@ struct Bench: AsyncParsableCommand {
         if let gitOps = environment.manifestProfile?.gitOps, drills.isEmpty, against == nil {
             let bench = GitOpsBench(environment: environment, gitOps: gitOps)
             let runs = runs ?? 5
-            return print(try await Interrupt.guarding("the bench") { try await bench.report(runs: runs) })
+            return answer(try await Interrupt.guarding("the bench") { try await bench.report(runs: runs) })
         }
         let ofChanges = ChangeBench(environment)
         if changes, ofChanges == nil {
@@ -68,7 +68,7 @@ struct Bench: AsyncParsableCommand {
         guard let ofChanges else { return }
         let runs = runs ?? 5
         let report = try await Interrupt.guarding("the bench") { try await ofChanges.report(runs: runs) }
-        print(changes ? report : "\n" + report)
+        answer(changes ? report : "\n" + report)
     }
 
     private func measureCases(in environment: DrillEnvironment) async throws {
@@ -92,7 +92,7 @@ struct Bench: AsyncParsableCommand {
             }
             return try await bench.report(restores: runs, against: (theirs.prepare(), one))
         }
-        print(report)
+        answer(report)
     }
 
     private func measureLab(_ profile: String) async throws {
@@ -113,6 +113,6 @@ struct Bench: AsyncParsableCommand {
             try await bench.load()
             return bench.report() + (phases ?? "")
         }
-        print(report)
+        answer(report)
     }
 }

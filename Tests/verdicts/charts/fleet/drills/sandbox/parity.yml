@@ -1,5 +1,4 @@
 # How the built-in base differs from production. Every verdict repeats this.
-# A change to anything under `ignores` is unproven. docs/fidelity-gates.md explains the patterns.
 components:
   - component: cluster
     prod: your nodes, their Kubernetes distribution and their CNI
@@ -13,27 +12,12 @@ components:
       - the loss of a node on the base one-node, labels of nodes and network policies
       - resource limits on a host without cgroup controllers
       - a tag that has moved in its registry
-    ignores:
-      network policies: [NetworkPolicy]
-      the labels and taints of nodes:
-        - "* spec*.nodeSelector.*"
-        - "* spec*.tolerations*"
-        - "!* *.nodeSelector.kubernetes.io/os=linux"
-      autoscaling, since it has no metrics: [HorizontalPodAutoscaler]
   - component: storage
     prod: your storage classes
     kind: substitution
     here: {name: a folder for each claim, version: enabled, observe: systemctl is-enabled provisioner}
     reason: replicated storage needs several nodes and a kernel
     cannotShow: [replicas, snapshots, a full volume]
-    ignores:
-      the class and the settings of a volume:
-        - StorageClass parameters.*
-        - StorageClass provisioner
-        - "* spec*.storageClassName"
-        - "* spec*.accessModes"
-        - "!* *.accessModes=ReadWriteOnce"
-        - PersistentVolumeClaim metadata.*longhorn.io/*
     changeClasses: [storage]
   - component: ingress
     prod: your ingress controller, load balancer and certificates
@@ -44,19 +28,6 @@ components:
       observe: traefik version | sed -n 's/^Version:[[:space:]]*v\{0,1\}//p'
     reason: a sandbox has no address in your network, and gets no public certificate
     cannotShow: [certificates, annotations of other controllers, what the middlewares in stand-ins.yml do]
-    ignores:
-      the classes and annotations of other controllers:
-        - Ingress spec.ingressClassName
-        - "!Ingress spec.ingressClassName=traefik"
-        - Ingress* metadata.annotations.*/*
-        - Service metadata.annotations.*/*
-        - "!* metadata.annotations.kubernetes.io/ingress.class=traefik"
-        - "!* metadata.annotations.traefik.ingress.kubernetes.io/*"
-        - "!* metadata.annotations.argocd.argoproj.io/*"
-        - "!* metadata.annotations.*helm.sh/*"
-      where a certificate comes from: ["Ingress* *.cert[rR]esolver"]
-      the address and the clients of a load balancer: [Service spec.loadBalancer*]
-      Traefik's plugins: [Middleware.traefik.io spec.plugin*]
     changeClasses: [pki]
   - component: Argo CD
     prod: your Argo CD and its settings
@@ -80,18 +51,8 @@ components:
       observe: vault version | sed -E 's/^Vault v?([0-9.]+).*/\1/'
     reason: no secret of production enters a sandbox
     cannotShow: [whether production has the values, the operators of the kinds in stand-ins.yml]
-    ignores:
-      this kind, since its operator is not deployed:
-        - "{kinds}"
-        # A stand-in for the Vault Secrets Operator implements these.
-        - "!VaultAuth.*"
-        - "!VaultAuthGlobal.*"
-        - "!VaultStaticSecret.*"
-        - "!VaultDynamicSecret.*"
   - component: skipped Applications
     prod: those under `gitops.skip` in profile.yml
     kind: absence
     reason: they replace a part of the base, or act on the world
     cannotShow: [any change to them]
-    ignores:
-      the Applications under `gitops.skip`: ["{skipped}"]

@@ -1,0 +1,176 @@
+#!/usr/bin/env python3
+"""bench-release.py RELEASE ROUNDS FILTER: times what an operator waits for, with a release and with this checkout.
+
+The two take turns. FILTER is a regular expression that chooses among `first`, `charts` and `commits`. Each row is
+printed as soon as it is measured. The release is built in .build/release-COMMIT.
+"""
+
+import os
+import re
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+import uuid
+from collections.abc import Callable
+from pathlib import Path
+from typing import NamedTuple
+
+TOP = Path(__file__).resolve().parents[1]
+# Each commit appends a text to a file: two migrations, a setting of nginx, and a new release of the app.
+COMMITS = [
+    ("migrations/002.sql", "create index on invoices (customer); -- {}\n"),
+    ("migrations/003.sql", "create index on invoices (customer, id); -- {}\n"),
+    ("files/site.conf", "client_max_body_size 20m; # {}\n"),
+    ("templates/app.py", "# {}\n"),
+]
+CHARTS = ["ok-tag", "ok-config", "ok-route"]
+GIT = ["git", "-c", "user.name=bench", "-c", "user.email=bench@example.org"]
+
+
+def commit_of(release: str) -> str:
+    known = [line.split()[:2] for line in (TOP / "Scripts/releases.txt").read_text().splitlines()]
+    commit = next((commit for commit, version in reversed(known) if release in (commit, version)), None)
+    return commit or sys.exit(f"bench: error: {release} is no release; Scripts/releases.txt lists them")
+
+
+def clone(commit: str, folder: Path) -> None:
+    shutil.rmtree(folder, ignore_errors=True)
+    run(["git", "clone", "--quiet", "--shared", "--no-checkout", str(TOP), str(folder)], TOP)
+    run(["git", "checkout", "--quiet", commit], folder)
+
+
+def folder_of(commit: str) -> Path:
+    return TOP / f".build/release-{commit}"
+
+
+def program_of(commit: str) -> str:
+    folder = TOP if commit == "HEAD" else folder_of(commit)
+    if not (folder / ".build/debug/drillctl").exists():
+        print(f"bench: building {commit}, which takes some minutes", file=sys.stderr)
+        clone(commit, folder)
+        run(["swift", "build", "--build-system", "native", "--quiet"], folder, DRILLS_ONLY="1")
+    return str(folder / ".build/debug/drillctl")
+
+
+def run(command: list[str], folder: Path, **more: str) -> str:
+    """Runs a command as an operator would, and not as CI or make does."""
+    own = ("CI", "DRILL_PROFILE", "DRILLS_ONLY", "FILTER", "MAKEFLAGS", "MAKELEVEL")
+    variables = {name: value for name, value in os.environ.items() if name not in own}
+    variables |= {"XDG_CONFIG_HOME": str(TOP / ".build/bench")} | more
+    ended = subprocess.run(
+        command, cwd=folder, env=variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+    )
+    if ended.returncode != 0:
+        sys.exit(f"{ended.stdout}bench: error: `{' '.join(command)}` exited with {ended.returncode}")
+    return ended.stdout
+
+
+def seconds_of(command: list[str], folder: Path, **more: str) -> float:
+    began = time.monotonic()
+    run(command, folder, **more)
+    return time.monotonic() - began
+
+
+def commit_all(project: Path) -> None:
+    run([*GIT, "add", "--all"], project)
+    run([*GIT, "commit", "--quiet", "--message=Bench"], project)
+
+
+def stop_next_base(printed: str) -> None:
+    """The build for a further commit must not slow the next turn."""
+    for pid in re.findall(r"process (\d+) builds", printed):
+        subprocess.run(["kill", pid], stderr=subprocess.DEVNULL)
+        while Path(f"/proc/{pid}/cwd").exists():
+            time.sleep(0.2)
+
+
+def first_command(commit: str) -> list[float]:
+    """The README's first command, in a new clone and with an empty cache."""
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as scratch:
+        # The later measurements need the release's program.
+        folder = Path(scratch, "clone") if commit == "HEAD" else folder_of(commit)
+        clone(commit, folder)
+        command = ["make", "drill", "PROFILE=cluster", "FILTER=VaultSeal"]
+        return [seconds_of(command, folder, DRILL_CACHE=f"{scratch}/cache", CI="true")]
+
+
+def everyday_charts(commit: str) -> list[float]:
+    """Each change alone, after an `apply` that has put all that concerns the base into the cache."""
+    program, seconds = program_of(commit), []
+    for name in [CHARTS[-1], *CHARTS]:
+        helper = [str(TOP / "Tests/verdicts/charts_project.py"), name]
+        folder = run([sys.executable, "-B", *helper], TOP, PYTHONPATH=str(TOP / "Tests/gitops")).strip()
+        seconds.append(seconds_of([program, "apply"], Path(folder), CI="true"))
+    return seconds[1:]
+
+
+def three_commits(commit: str) -> list[float]:
+    """As in a real history, they follow an earlier commit, and find in the cache what that one has left."""
+    program, seconds = program_of(commit), []
+    with tempfile.TemporaryDirectory() as folder:
+        project = Path(shutil.copytree(TOP / "Tests/verdicts/office", f"{folder}/office"))
+        with open(project / "site.yml", "a") as play:
+            play.write(f"# {uuid.uuid4()}\n")
+        run([*GIT, "init", "--quiet"], project)
+        commit_all(project)
+        run([program, "checkpoint"], project)
+        for path, text in COMMITS:
+            with open(project / path, "a") as file:
+                file.write(text.format(uuid.uuid4()))
+            began = time.monotonic()
+            printed = run([program, "apply"], project)
+            seconds.append(time.monotonic() - began)
+            commit_all(project)
+        stop_next_base(printed)
+    return seconds[1:]
+
+
+class Measurement(NamedTuple):
+    subject: str
+    columns: list[str]
+    turn: Callable[[str], list[float]]
+
+
+MEASUREMENTS = {
+    "first": Measurement("The first command takes", ["first command"], first_command),
+    "charts": Measurement("The three changes take", CHARTS, everyday_charts),
+    "commits": Measurement("Three commits take", ["first", "second", "third"], three_commits),
+}
+
+
+def print_row(*cells: str) -> None:
+    print(f"| {' | '.join(cells)} |", flush=True)
+
+
+def compare(measurement: Measurement, release: str, rounds: int) -> None:
+    commits = {release: commit_of(release), "this checkout": "HEAD"}
+    totals: dict[str, list[float]] = {name: [] for name in commits}
+    print_row("program", *measurement.columns)
+    print_row(*["---"] * (1 + len(measurement.columns)))
+    for _ in range(rounds):
+        for name, commit in commits.items():
+            seconds = measurement.turn(commit)
+            totals[name].append(sum(seconds))
+            print_row(name, *(f"{one:.0f} s" for one in seconds))
+    old, new = map(statistics.median, totals.values())
+    print(f"\n{measurement.subject} {new / old:.2f} times as long as with {release}.\n", flush=True)
+
+
+def main(release: str, rounds: str, pattern: str) -> None:
+    chosen = [one for name, one in MEASUREMENTS.items() if re.search(pattern, name)]
+    if not chosen:
+        sys.exit(f"bench: error: FILTER='{pattern}' matches none of these: {', '.join(MEASUREMENTS)}")
+    for measurement in chosen:
+        compare(measurement, release, int(rounds))
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 4:
+        sys.exit(__doc__)
+    try:
+        main(*sys.argv[1:])
+    except KeyboardInterrupt:
+        sys.exit("bench: stopped; the rows above are complete")
