@@ -69,8 +69,7 @@ struct JudgedCase {
     /// That survey follows both the scheduled jobs and the reboot, so either may have caused a difference. If a job was
     /// seen to cause it, the reboot is not blamed.
     func isDueToBoot(_ objection: Objection) -> Bool {
-        let hasRebooted = record.rebooted != nil
-        guard hasRebooted, destructiveJobs.isEmpty else { return false }
+        guard record.hasRestarted, destructiveJobs.isEmpty else { return false }
         // The lab was rebooted before the last survey, and no job was seen to damage data. So if that survey fails a
         // change, the reboot is the likely cause.
         if isChange { return objection.result == .failed }

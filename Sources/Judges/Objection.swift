@@ -70,7 +70,9 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
 
     /// Returns a copy of this objection which says that the problem appeared only after the reboot.
     package func afterBoot(in record: CaseRecord) -> Self {
-        let words = result == .failed ? "\(record.subject) does not survive a boot: " : "after a boot, "
+        let words =
+            result == .failed
+            ? "\(record.subject) does not survive \(record.restart): " : "after \(record.restart), "
         var later = led(by: words)
         later.cause = .restart
         later.withoutOutput = nil

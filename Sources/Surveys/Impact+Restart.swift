@@ -9,13 +9,19 @@ extension Impact {
     ///
     /// Changes to the data of servers and volumes normally do not count.
     var changeOnAMachine: String? {
+        guard let (changed, added) = changesOnMachines else { return "the machines' files were not read" }
+        return Self.firstDescription(changed: changed, added: added)
+    }
+
+    /// All such changes; nil if the machines' files were not read.
+    var changesOnMachines: (changed: [LabSurvey.Item], added: [LabSurvey.Item])? {
         let machines = Set(first.values.filter { $0.kind == .machine }.map(\.place))
         // A machine's files were read if the survey has an item for its root folder.
         let areAllFilesRead = machines.allSatisfy { machine in first["\(machine): folder /"] != nil }
-        guard !machines.isEmpty, areAllFilesRead else { return "the machines' files were not read" }
+        guard !machines.isEmpty, areAllFilesRead else { return nil }
         let changed = first.values.filter(hasChanged)
         let added = last.values.filter { new in machines.contains(new.place) && isAdditionAffectingBoot(new) }
-        return Self.firstDescription(changed: changed, added: added)
+        return (changed, added)
     }
 
     /// Describes one changed or added setting, such as a ConfigMap; returns nil if there is none.

@@ -58,6 +58,8 @@ package protocol AppliedChange: Sendable {
     /// Runs a container's probe now. `place` is that of its reading.
     func trial(of probe: WorkloadReading.Probe, on place: String?, in sandbox: Sandbox) async throws
         -> WorkloadRecord.Trial
+    /// Restarts some Deployments, each by its own strategy, and waits until their new pods are ready.
+    func replacePods(of deployments: [String], in sandbox: Sandbox) async throws
     /// Tries a new SSH login with sudo on each machine, and returns the errors by the machine's name.
     func refusedLogins(in sandbox: Sandbox) async throws -> [String: String]
 }
@@ -73,10 +75,12 @@ package protocol ScheduledJobs: Sendable {
     ///
     /// - Parameters:
     ///   - changed: The paths of the files that a change has written, by the machine's name.
+    ///   - except: The ids of the jobs that are left out.
     ///   - afterEach: Is called after each job. It must return true if it has surveyed the lab. A survey reads the
     ///     databases as a backup does, and those reads must not be credited to the next job.
     func run(
         in sandbox: Sandbox, surveyedAs survey: LabSurvey, changed: [String: Set<String>],
+        except: Set<String>,
         afterEach: (@Sendable (EndedJob) async -> Bool)?, say: @Sendable (String) -> Void
     ) async throws -> SavedData
 }

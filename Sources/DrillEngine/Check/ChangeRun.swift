@@ -18,6 +18,8 @@ package struct ChangeRun: Sendable {
     private let sections: [String: String]
     /// The steps of a fidelity gate that make the change; nil if the change applies itself.
     private var steps: GateSteps?
+    /// Whether a change of some apps gets the reboot and all jobs too, as it does in a bad night.
+    package var leavesNothingOut = false
 
     /// Prepares to apply a change, and builds the base's lab unless the cache has it.
     ///
@@ -189,9 +191,16 @@ package struct ChangeRun: Sendable {
 
         if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
         let base = try await pendingBase.cancellableValue
-        var phases = basicChecks(of: judgedChange, against: base)
+        var reading: [any Phase] = [AddUnchangedLab(base: base), SurveyChange(change: judgedChange)]
+        if !leavesNothingOut { reading.append(FindChangedApps()) }
+        try await checks.runner.run(reading, on: changedLab)
+        // The pods of changed apps are watched after the other checks, when most of their 30 s have passed.
+        let watchesPodsLater = await checks.runner.record.change?.apps != nil
+        var phases = basicChecks(of: judgedChange, watching: watchesPodsLater ? .allButPods : .all)
         if variant != .appliedTwice {
-            phases += furtherChecks(of: judgedChange, expecting: answersAfterRestore ?? base.specification)
+            phases += furtherChecks(
+                of: judgedChange, expecting: answersAfterRestore ?? base.specification,
+                watchesPods: watchesPodsLater)
         }
         try await checks.runner.run(phases, on: changedLab)
     }
@@ -206,25 +215,28 @@ package struct ChangeRun: Sendable {
         ]
     }
 
-    /// Returns the phases that check that a change has kept the data, SSH access, the services and the clients' writes.
-    private func basicChecks(of change: any AppliedChange, against base: UnchangedLab) -> [any Phase] {
+    /// Returns the phases that check that a change has kept SSH access, the services and the clients' writes.
+    private func basicChecks(of change: any AppliedChange, watching scope: WatchCrashes.Scope) -> [any Phase]
+    {
         // `KeepRunning` waits until each restarted service has run for 30 s. It comes after the survey and the login, so
         // that a part of this time has already passed.
         [
-            AddUnchangedLab(base: base), SurveyChange(change: change), LogIn(change: change),
-            TryWorkloads(change: change), KeepRunning(change: change), ReadBack(),
+            LogIn(change: change), TryWorkloads(change: change), KeepRunning(change: change, scope: scope),
+            ReadBack(),
         ]
     }
 
     /// Returns the phases that check the lab's answers, its scheduled jobs and a reboot.
     private func furtherChecks(
-        of change: any AppliedChange, expecting expectedAnswers: Result<Specification, Objection>
+        of change: any AppliedChange, expecting expectedAnswers: Result<Specification, Objection>,
+        watchesPods: Bool
     ) -> [any Phase] {
         // `Ask` sends clients' requests to the lab, and compares the answers with the expected ones. With `isEarly`, it
         // does nothing if the requests might change data, because the next survey would report that as damage.
         let askBeforeJobs = Ask(base: expectedAnswers, isEarly: true)
         let askAtEnd = Ask(base: expectedAnswers)
-        return [askBeforeJobs, RunJobs(jobs: jobs), RebootOrSurvey(change: change), askAtEnd]
+        let watch: [any Phase] = watchesPods ? [KeepRunning(change: change, scope: .pods)] : []
+        return [askBeforeJobs, RunJobs(jobs: jobs)] + watch + [RebootOrSurvey(change: change), askAtEnd]
     }
 
     /// Returns the phases that take the survey with which the lab is later compared.

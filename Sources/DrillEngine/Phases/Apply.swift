@@ -182,11 +182,13 @@ struct ApplyFirst: Phase {
 struct KeepRunning: Phase {
     let cause = Verdict.Cause.check
     let change: any AppliedChange
+    var scope = WatchCrashes.Scope.all
 
     /// Runs the check "stays healthy", which fails if a service crashes.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        try await lab.check("stays healthy", of: change, &record) { record in
-            try await WatchCrashes(watchesNew: true).run(in: lab, &record)
+        try await lab.check(scope == .pods ? "pods stay healthy" : "stays healthy", of: change, &record) {
+            record in
+            try await WatchCrashes(watchesNew: true, scope: scope).run(in: lab, &record)
             let dead = record.crashes.dying + record.crashes.down
             guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
             guard record.crashes.didWait else { return "no service keeps crashing" }

@@ -152,7 +152,10 @@ struct RunJobs: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let surveyAfterChange = record.survey?.readings.first?.after else { return }
         try await record.doubting(cause, "it is not known what the jobs save after the change") { record in
-            let saved = try await lab.runJobs(jobs, surveyedAs: surveyAfterChange, &record)
+            var saved = try await lab.runJobs(jobs, surveyedAs: surveyAfterChange, &record)
+            if let change = record.change, let base = change.savedBefore {
+                saved.add(change.unaffectedJobs, as: base)
+            }
             record.change?.savedAfter = saved
         }
     }
@@ -172,7 +175,10 @@ struct RebootOrSurvey: Phase {
         let wasSurveyedAfterChange = record.survey?.readings.isEmpty == false
         guard wasSurveyedAfterChange else { return }
         let hasAppliedNothing = record.change?.appliesNothing == true
-        if !hasAppliedNothing {
+        if let deployments = record.change?.apps?.deployments {
+            let phases = deployments.isEmpty ? [] : [ReplacePods(change: change, deployments: deployments)]
+            try await lab.run(phases, filling: &record)
+        } else if !hasAppliedNothing {
             // `Reboot` does nothing if this change needs no reboot.
             try await Reboot(timeout: change.settling).run(in: lab, &record)
         }
@@ -184,7 +190,7 @@ struct RebootOrSurvey: Phase {
             // `Reboot` has already taken a new survey. But new SSH settings may take effect only at boot, so test the
             // login again.
             try await LogIn(change: change).run(in: lab, &record)
-        } else if mayHaveChangedSinceSurvey {
+        } else if mayHaveChangedSinceSurvey, !record.hasRestarted {
             try await Survey(settling: change.settling).run(in: lab, &record)
         }
     }

@@ -31,7 +31,7 @@ struct Ask: Phase {
         // A request may change data, such as a visit counter. A later survey would report that as damage.
         if mayDisturbLaterSurvey { return }
         // The requests are sent at most once before a reboot, and once after it.
-        let isAfterBoot = record.rebooted != nil
+        let isAfterBoot = record.hasRestarted
         let hasAlreadyAsked = record.answers?.rounds.last?.isAfterBoot == isAfterBoot
         guard !hasAlreadyAsked else { return }
         // `doubting` catches an error of this block, and records it as a reason for the verdict `unproven`.

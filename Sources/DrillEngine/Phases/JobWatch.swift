@@ -62,6 +62,7 @@ extension CaseLab {
         let changedFiles = record.survey?.harmlessEffects?.writtenFiles ?? [:]
         let saved = try await jobs.run(
             in: system.sandbox, surveyedAs: last, changed: changedFiles,
+            except: Set(record.change?.unaffectedJobs.map(\.id) ?? []),
             afterEach: { job in await watch.check(after: job) }, say: say)
         let damage = await watch.damage
         record.survey?.jobDamage = damage

@@ -27,8 +27,42 @@ struct Reboot: Phase {
             "restarting the machines, to check that \(record.subject) survives a boot",
             seen: record.shown(reason)
         )
+        let began = lab.now
+        try await check(system, in: lab, &record) { record in
+            // `restart` also waits until the lab is healthy, and throws `FailedBoot` if it stays unhealthy.
+            record.rebooted = try await system.restart()
+        }
+        // The survey has waited for the services that start late.
+        try await namingBoot(in: &record) { try await lab.recordServices(afterBootAt: began, in: &$0) }
+    }
+
+    /// Starts the lab again with `restart`, and repeats the checks of its health, the fault, the writes and the survey.
+    func check(
+        _ system: any SurveyedSystem, in lab: CaseLab, _ record: inout CaseRecord,
+        after restart: (inout CaseRecord) async throws -> Void
+    ) async throws {
+        try await namingBoot(in: &record) { record in
+            try await failCaseOnError(in: lab, record) {
+                do { try await restart(&record) } catch let error as FailedBoot {
+                    record.change?.failedAtBoot = error.names
+                    throw error
+                }
+                // Repeat the case's own `expect` check, if it has one.
+                _ = try await settling?.expectation?()
+            }
+            try await settling?.awaitEndOfFault(in: lab, &record)
+            try await lab.run([ReadBack(occasion: .booted)], filling: &record)
+            // Each store must also accept a new write.
+            try await failCaseOnError(in: lab, record) { try await LedgerClients.write(to: system) }
+            try await Survey(settling: timeout).run(in: lab, &record)
+        }
+    }
+
+    private func namingBoot(in record: inout CaseRecord, _ body: (inout CaseRecord) async throws -> Void)
+        async throws
+    {
         do {
-            try await restartAndCheck(system, in: lab, &record)
+            try await body(&record)
         } catch let error where !Task.isCancelled && !alreadyNamesBoot(error) {
             // Reword the error, so that the verdict says that the problem appeared only after the reboot.
             throw Objection(error, cause: .health).afterBoot(in: record)
@@ -37,30 +71,6 @@ struct Reboot: Phase {
 
     /// Whether the error already names the reboot as its cause, and so needs no rewording.
     private func alreadyNamesBoot(_ error: any Error) -> Bool { (error as? Objection)?.cause == cause }
-
-    /// Restarts the machines, and repeats the checks of the lab's health, the fault, the writes, the survey and the services.
-    private func restartAndCheck(_ system: any SurveyedSystem, in lab: CaseLab, _ record: inout CaseRecord)
-        async throws
-    {
-        let checksOfRecovery = settling
-        let began = lab.now
-        try await failCaseOnError(in: lab, record) {
-            // `restart` also waits until the lab is healthy, and throws `FailedBoot` if it stays unhealthy.
-            do { record.rebooted = try await system.restart() } catch let error as FailedBoot {
-                record.change?.failedAtBoot = error.names
-                throw error
-            }
-            // Repeat the case's own `expect` check, if it has one.
-            _ = try await checksOfRecovery?.expectation?()
-        }
-        try await checksOfRecovery?.awaitEndOfFault(in: lab, &record)
-        try await lab.run([ReadBack(occasion: .booted)], filling: &record)
-        // Each store must also accept a new write.
-        try await failCaseOnError(in: lab, record) { try await LedgerClients.write(to: system) }
-        try await Survey(settling: timeout).run(in: lab, &record)
-        // The survey has waited for the services that start late.
-        try await lab.recordServices(afterBootAt: began, in: &record)
-    }
 
     /// Runs a check after the reboot, and fails the case if the check throws an error for which the reboot is to blame.
     ///

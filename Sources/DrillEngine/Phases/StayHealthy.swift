@@ -4,11 +4,20 @@ import Judges
 
 /// Watches the units and containers that have died or are new since the fault or the change, and records which run.
 struct WatchCrashes: Phase {
+    enum Scope {
+        case all, pods, allButPods
+
+        func includes(_ service: Service) -> Bool {
+            self == .all || (self == .pods) == (service.status == nil)
+        }
+    }
+
     let cause = Verdict.Cause.health
     /// Whether the services that a change has started are watched too; true only in `drillctl apply`.
     ///
     /// If true, services that kept crashing before the change are ignored.
     var watchesNew = false
+    var scope = Scope.all
 
     /// Watches the services for a while, and records which of them keep crashing or stay down.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
@@ -24,6 +33,7 @@ struct WatchCrashes: Phase {
         record.crashes.didWait = outcome.didWait
         // This setting decides whether crashes from before the fault make the case unproven.
         record.crashes.mustBeginCalm = system.mustBeginCalm
+        guard scope != .pods else { return }
         let statuses = await lab.statuses(of: outcome.last, since: injected, record)
         record.survey?.services?.after = statuses
     }
@@ -43,7 +53,7 @@ struct WatchCrashes: Phase {
         return CrashWatch(
             services: {
                 let services = try await system.services(since: injected, in: lab.evidence.journal)
-                return services.filter { service in !ignoredNames.contains(service.name) }
+                return services.filter { scope.includes($0) && !ignoredNames.contains($0.name) }
             },
             isNew: { service in
                 guard let status = service.status else {

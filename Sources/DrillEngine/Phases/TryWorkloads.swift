@@ -29,12 +29,13 @@ struct TryWorkloads: Phase {
             let began = lab.now
             let reading = try await change.workloads(in: sandbox)
             workloads.after = reading.workloads
-            // One replica stands for the others.
-            var names: Set<String> = []
+            // One replica stands for the others, and for those that replace it.
+            var names = Set(workloads.trials.map(\.name))
             for probe in reading.probes
             where !workloads.oldContainers.contains(probe.container) && names.insert(probe.name).inserted {
                 workloads.trials.append(try await change.trial(of: probe, on: reading.place, in: sandbox))
             }
+            workloads.hasUntriedProbes = reading.probes.contains { !names.contains($0.name) }
             workloads.wait = lab.wait(since: began)
             record.change?.workloads = workloads
         }

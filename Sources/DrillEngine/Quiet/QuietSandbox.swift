@@ -68,7 +68,7 @@ struct QuietSandbox {
     /// Runs the lab's scheduled jobs; `source.jobs` is set only in `drillctl apply`.
     private func runScheduledJobs() async throws {
         _ = try await source.jobs?.run(
-            in: system.sandbox, surveyedAs: first, changed: [:], afterEach: nil
+            in: system.sandbox, surveyedAs: first, changed: [:], except: [], afterEach: nil
         ) { _ in }
     }
 

@@ -31,7 +31,7 @@ extension RestoredQuietLab {
     /// The clients must already have written to the stores of this lab.
     func run(_ jobs: any ScheduledJobs, in scratch: ScratchLab) async throws -> SavedData {
         let savedData = try await jobs.run(
-            in: scratch.system.sandbox, surveyedAs: scratch.survey(), changed: [:], afterEach: nil
+            in: scratch.system.sandbox, surveyedAs: scratch.survey(), changed: [:], except: [], afterEach: nil
         ) { _ in }
         if isWorthCaching(savedData) {
             try? await fixture.environment.cache.store(

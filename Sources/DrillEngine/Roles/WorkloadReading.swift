@@ -22,6 +22,8 @@ package struct WorkloadReading: Decodable, Sendable {
     /// The ids of the running containers.
     let containers: Set<String>
     let probes: [Probe]
+    /// The program and its first arguments.
+    package let kubectl: [String]
     /// The machine on which it was read; nil for the operator's side.
     package var place: String?
 }

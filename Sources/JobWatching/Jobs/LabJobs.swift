@@ -15,10 +15,13 @@ package struct LabJobs: ScheduledJobs {
 
     package func run(
         in sandbox: Sandbox, surveyedAs survey: LabSurvey, changed: [String: Set<String>],
+        except: Set<String>,
         afterEach: (@Sendable (EndedJob) async -> Bool)?, say: @Sendable (String) -> Void
     ) async throws -> SavedData {
         let lab = RunningLab(try profile.testbed(in: sandbox), of: profile)
-        let found = try await ScheduledJob.scheduled(in: lab, survey: survey)
+        let found = try await ScheduledJob.scheduled(in: lab, survey: survey).filter {
+            !except.contains($0.id)
+        }
         let stores = try await found.isEmpty ? [] : countedStores(in: lab, survey: survey)
         func readsChangedFile(_ job: BackupJobs.Job?) -> Bool {
             changed.contains { machine, files in job?.read[machine]?.isDisjoint(with: files) == false }

@@ -40,7 +40,9 @@ struct AnswersCheck: Check {
                 }
             }
         }
-        collected.removeAll { $0.answer.kind == .error && !isPersistent($0.answer) }
+        collected.removeAll {
+            $0.answer.kind == .error && (!isPersistent($0.answer) || isOfTheLab($0.answer))
+        }
         let haveEarlierChecksPassed = judged.record.holds
         // After a failed check, services may be down, so most changed answers say nothing new. But a security hole is
         // always reported: `.opened` means that a service now accepts a request that it used to refuse.
@@ -57,6 +59,12 @@ struct AnswersCheck: Check {
         // to show that an error is persistent.
         if hadErrorsBefore, hasOnlyOneRound { return false }
         return asked.rounds.allSatisfy { $0.answers.has(error) }
+    }
+
+    /// Whether an error is in the log of the built-in cluster's own Kubernetes, which says nothing about production.
+    private func isOfTheLab(_ error: Answer) -> Bool {
+        let ownUnits = judged.record.survey?.origins?.ofTheBase.filter { $0.hasPrefix("kube") } ?? []
+        return ownUnits.contains { error.label.hasSuffix(" log of \($0.replacing(".service", with: ""))") }
     }
 
     private func isDeclared(_ difference: AnswerDifference) -> Bool {
@@ -81,7 +89,8 @@ struct AnswersCheck: Check {
         // The last round of requests is sent after the reboot. So if a request failed only in earlier rounds, the
         // reboot has fixed the problem.
         if failedRounds.last != comparisons.indices.last {
-            facts.append("a reboot puts that right, so the change may lack a restart")
+            let event = judged.record.rebooted == nil ? judged.record.restart : "a reboot"
+            facts.append("\(event) puts that right, so the change may lack a restart")
         }
         // A busy host can explain a missing answer, but not a wrong answer.
         let areSilent = failures.allSatisfy { $0.answer.outcome == .silent }
@@ -89,7 +98,7 @@ struct AnswersCheck: Check {
         let objection = Objection.failed(
             .answers, Explanation(facts, next: advice(on: failures)),
             after: areSilent ? asked.rounds[firstFailedRound].wait : nil)
-        return objection.led(by: firstFailedRound > 0 ? "after the jobs and a boot, " : "")
+        return objection.led(by: firstFailedRound > 0 ? "after the jobs and \(judged.record.restart), " : "")
     }
 
     /// Returns the indices of the rounds in which the same request got an answer that fails the case.
@@ -208,7 +217,9 @@ struct AnswersCheck: Check {
             verdict.noteOnce("\(words): \(names.inWords).")
         }
         if judged.isChange, asked.rounds[0].isAfterBoot {
-            verdict.noteOnce("The lab was asked only after its reboot, since asking it may change its data.")
+            let event = judged.record.rebooted == nil ? "restart" : "reboot"
+            verdict.noteOnce(
+                "The lab was asked only after its \(event), since asking it may change its data.")
         }
     }
 }

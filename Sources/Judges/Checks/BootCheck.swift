@@ -9,6 +9,11 @@ enum BootCheck: Check {
         var result = CheckResult(
             name: judged.isChange ? "reboot" : "restart after the recovery",
             objections: objections(to: judged, filling: &verdict), isEnforced: judged.isEnforced)
+        if let change = judged.record.change, let apps = change.apps {
+            result.name = "new pods"
+            result.success = change.renewed.map { "the lab is healthy after a restart of \($0.inWords)" }
+            verdict.note(whatWasLeftOut(of: change, for: apps))
+        }
         guard let rebootedMachines = judged.record.rebooted?.inWords else { return result }
         if judged.isChange {
             result.success = "the lab is healthy after a reboot of \(rebootedMachines)"
@@ -17,6 +22,12 @@ enum BootCheck: Check {
             result.success = "all checks still pass after a reboot of \(rebootedMachines)"
         }
         return result
+    }
+
+    private static func whatWasLeftOut(of change: ChangeRecord, for apps: ChangedApps) -> String {
+        let jobs = change.unaffectedJobs.map(\.name)
+        let ofJobs = jobs.isEmpty ? "" : ", and \(jobs.inWords) did not run again"
+        return "Only objects of \(apps.namespaces.inWords) have changed, so no machine was rebooted\(ofJobs)."
     }
 
     /// Returns the objections about the reboot: it has failed, has damaged data, or has lost writes.

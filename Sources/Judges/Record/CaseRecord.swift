@@ -105,6 +105,12 @@ package struct CaseRecord: Codable, Sendable {
     /// It is false for an applied change, and for a fidelity gate (a test that the lab is still like production).
     package var isDrill: Bool { draft.kind == nil }
 
+    /// Whether the lab has come up again, after a reboot or with new pods in place of one.
+    package var hasRestarted: Bool { rebooted != nil || change?.renewed != nil }
+
+    /// The words that messages use for how the lab is started again.
+    var restart: String { change?.apps == nil ? "a boot" : "a restart of the pods" }
+
     /// Whether every check in ``draft`` has succeeded so far.
     package var holds: Bool { draft.checks?.allSatisfy(\.holds) ?? true }
 

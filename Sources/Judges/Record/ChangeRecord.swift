@@ -43,6 +43,13 @@ package struct ChangeRecord: Codable, Sendable {
     package var ignored: IgnoredRecord?
     /// The workloads of Kubernetes; nil if the lab has no cluster.
     package var workloads: WorkloadRecord?
+    /// The apps to which the later checks were limited; nil if the change has got all checks.
+    package var apps: ChangedApps?
+    /// The Deployments of ``apps`` that have got new pods, in place of a reboot.
+    package var renewed: [String]?
+
+    /// The jobs that did not have to run again.
+    package var unaffectedJobs: [SavedData.Job] { savedBefore.flatMap { apps?.unaffectedJobs(in: $0) } ?? [] }
 
     /// Whether none of the changed files could take effect in the lab.
     ///

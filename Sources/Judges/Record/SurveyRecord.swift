@@ -108,6 +108,14 @@ package struct SurveyRecord: Codable, Sendable {
         return HarmlessEffects(from: before, to: after, origins: origins, churn: churn(for: after, at: 0))
     }
 
+    /// The apps whose own objects are all that an applied change has touched; nil if it has done more, or lost anything.
+    package func changedApps(by rules: RecoveryRules) -> ChangedApps? {
+        guard let after = readings.first?.after else { return nil }
+        let comparison = compare(after, at: 0, by: rules)
+        guard !comparison.hasFindings, comparison.declared.isEmpty else { return nil }
+        return harmlessEffects.flatMap(ChangedApps.init)
+    }
+
     /// Whether the recovery changed the lab's set-up, which means its settings, accounts or roles.
     ///
     /// If so, the backup jobs and the answers of the services must be tested again. The result is false if the case has

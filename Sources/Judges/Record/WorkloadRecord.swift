@@ -23,7 +23,7 @@ package struct WorkloadRecord: Codable, Sendable {
     /// One liveness or startup probe of a running container.
     package struct Trial: Codable, Sendable, Equatable {
         /// Such as `liveness probe of shop/shop`.
-        let name: String
+        package let name: String
         /// Why it has not succeeded; nil if it has.
         let error: String?
         /// False for a kind of probe that cannot be sent.
@@ -43,6 +43,8 @@ package struct WorkloadRecord: Codable, Sendable {
     package let oldContainers: Set<String>
     package var after: [Workload]?
     package var trials: [Trial] = []
+    /// Whether an old container has a probe.
+    package var hasUntriedProbes: Bool?
     package var wait: Objection.Wait?
 
     package init(before: [Workload], oldContainers: Set<String>) {

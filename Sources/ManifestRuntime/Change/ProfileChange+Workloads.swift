@@ -31,6 +31,21 @@ extension ProfileChange {
         throw DrillError("neither the operator's side nor a machine has kubectl and a kubeconfig")
     }
 
+    package func replacePods(of deployments: [String], in sandbox: Sandbox) async throws {
+        let testbed = try before.testbed(in: sandbox)
+        let reading = try await workloads(in: sandbox)
+        let limit = after.manifest.settle
+        for step in [["restart"], ["status", "--timeout=\(settling.components.seconds)s"]] {
+            for name in deployments.map({ $0.split(separator: "/") }) {
+                try await testbed.output(
+                    of: reading.kubectl + ["--namespace=\(name[0])", "rollout"] + step + [
+                        "deployment/\(name[1])"
+                    ],
+                    on: reading.place, timeout: limit + .seconds(15))
+            }
+        }
+    }
+
     /// A probe that fails gets three tries, as from the kubelet, and more while its container may still be starting.
     package func trial(of probe: WorkloadReading.Probe, on place: String?, in sandbox: Sandbox) async throws
         -> WorkloadRecord.Trial

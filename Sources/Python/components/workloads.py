@@ -178,6 +178,7 @@ def reading(kubectl: list[str], objects: dict[str, list[Json]]) -> Json:
     ]
     containers = list(running(objects["Pod"]))
     return {
+        "kubectl": kubectl,
         "workloads": workloads,
         "containers": [status["containerID"] for _, _, status in containers],
         "probes": [probe for one in containers for probe in probes(kubectl, *one)],

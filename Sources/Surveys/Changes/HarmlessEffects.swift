@@ -41,6 +41,13 @@ package struct HarmlessEffects {
     /// The labels of the systemd units that exited by themselves while the change was applied.
     package var endedUnits: [String] { kept.endedUnits.sorted() }
 
+    /// Whether nothing has changed on a machine that may affect its boot, except in the built-in cluster's own folders.
+    var leavesMachinesAlone: Bool {
+        let impact = Impact(of: CaseHistory(), from: earlier, to: later, churn: churn)
+        guard let (changed, added) = impact.changesOnMachines else { return false }
+        return (changed + added).allSatisfy { origins.ofTheBase.contains(where: $0.name.isAt) }
+    }
+
     /// The paths of the settings files that the change has written, by their machines.
     package var writtenFiles: [String: Set<String>] {
         var paths: [String: Set<String>] = [:]

@@ -79,15 +79,17 @@ struct Rehearsal {
         let runner = Runner(Selection.Chosen(), in: environment)
         let nextBase = buildsNextBase && planned == nil ? NextBase(of: environment) : nil
         do {
-            let outcome = try await Interrupt.guarding("the run") { [self] in
+            let (outcome, hasPassed) = try await Interrupt.guarding("the run") { [self] in
                 try await change.checkFiles()
                 async let other: Void = beside()
                 let outcome = try await foreseeing().runVariants(
                     on: lab, after: first, in: runner.run, building: nextBase)
+                try Task.checkCancellation()
+                // This prints the verdict, which must not wait for the other work.
+                let hasPassed = try runner.hasPassed()
                 if outcome == .passed { await other }
-                return outcome
+                return (outcome, hasPassed)
             }
-            let hasPassed = try runner.hasPassed()
             if hasPassed || outcome == .nothingToApply {
                 await nextBase?.leave()
             } else {
@@ -120,8 +122,9 @@ struct Rehearsal {
             let run = try await ReviewRun(of: environment, on: lab, at: change.base)
             verdict = { try await run.verdict(on: $0, in: evidence, by: planned.review) }
         } else {
-            let run = try await ChangeRun(
+            var run = try await ChangeRun(
                 change, of: environment, on: lab, jobs: LabJobs(of: change.before), after: first)
+            run.leavesNothingOut = variants != [nil]
             // The change and its base come first. On a smaller host, the build would lengthen the outage that is judged.
             if await run.hasRoom(forSandboxes: 3) { await nextBase?.start() }
             verdict = { try await run.verdict(on: $0, in: evidence) }

@@ -1,0 +1,132 @@
+/// The apps of a cluster, if their own objects are all that a change has touched.
+///
+/// No boot depends on such a change, and it affects no job of another app. Anything that is not known to be an app's
+/// own object counts as more than that.
+package struct ChangedApps: Codable, Sendable, Equatable {
+    package let namespaces: [String]
+    /// The Deployments whose pods may start differently, as `NAMESPACE/NAME`.
+    package let deployments: [String]
+
+    /// Returns nil if the change reaches further, or has removed something.
+    package init?(_ effects: HarmlessEffects) {
+        guard effects.last.unread.isEmpty, effects.leavesMachinesAlone else { return nil }
+        let cluster = Cluster(before: effects.first.kubernetesFields, after: effects.last)
+        var namespaces: Set<String> = []
+        var deployments: Set<String> = []
+        for effect in effects.each {
+            guard effect.kind != .removed, let object = Object(effect.item),
+                cluster.isOfAnApp(object.namespace), let affected = cluster.deployments(affectedBy: object)
+            else { return nil }
+            namespaces.insert(object.namespace)
+            deployments.formUnion(affected)
+        }
+        guard !namespaces.isEmpty else { return nil }
+        self.namespaces = namespaces.sorted()
+        self.deployments = deployments.sorted()
+    }
+
+    /// Returns the CronJobs of other apps that were seen to save nothing but their own app's data, or that of a machine.
+    package func unaffectedJobs(in base: SavedData) -> [SavedData.Job] {
+        var jobs = base.jobs.filter { job in
+            let namespace = String(job.name.prefix { $0 != "/" })
+            let saved = base.parts.filter { $0.jobs.contains(job.id) }.flatMap(\.saved)
+            return job.place == "kubernetes" && !namespaces.contains(namespace) && !saved.isEmpty
+                && saved.allSatisfy { !$0.hasPrefix("kubernetes: ") || $0.contains(" \(namespace)/") }
+        }
+        // A job that copies a backup elsewhere needs the job that makes it.
+        while let shared = base.parts.first(where: { part in
+            (1..<max(1, part.jobs.count)).contains(part.jobs.count { jobs.map(\.id).contains($0) })
+        }) {
+            jobs.removeAll { shared.jobs.contains($0.id) }
+        }
+        return jobs
+    }
+}
+
+extension SavedData {
+    /// Adds some jobs that have not run again, with what they have saved in the base.
+    package mutating func add(_ unaffected: [Job], as base: SavedData) {
+        jobs += unaffected
+        for old in base.parts where unaffected.contains(where: { old.jobs.contains($0.id) }) {
+            if let index = parts.firstIndex(where: { $0.label == old.label }) { parts[index] = old }
+        }
+    }
+}
+
+/// An object of Kubernetes that is in a namespace.
+private struct Object {
+    let kind: String
+    let namespace: String
+    /// `NAMESPACE/NAME`.
+    let name: String
+
+    init?(_ item: LabSurvey.Item) {
+        let title: String? =
+            switch item.kind {
+            case .definition: String(item.name.trimmingPrefix("of "))
+            case .workload: item.about["kind"].map { "\($0) \(item.name)" }
+            case .configMap: "ConfigMap \(item.name)"
+            case .secret: "Secret \(item.name)"
+            case .cronJob: "CronJob \(item.name)"
+            default: nil
+            }
+        guard item.place == "kubernetes", let match = title?.wholeMatch(of: /(\S+) ((\S+)\/\S+)/) else {
+            return nil
+        }
+        kind = String(match.1)
+        name = String(match.2)
+        namespace = String(match.3)
+    }
+
+    var isOfRouting: Bool { kind.wholeMatch(of: /Ingress|\w+\.traefik\..+|HTTPRoute\..+/) != nil }
+}
+
+/// The objects of a cluster before and after a change.
+private struct Cluster {
+    private let before: [String: [String: String]]
+    private let after: [String: [String: String]]
+    private let workloads: [String]
+
+    init(before: [String: [String: String]], after survey: LabSurvey) {
+        self.before = before
+        after = survey.kubernetesFields
+        // A pod may belong to an operator, or to nothing.
+        workloads = survey.items(.workload).map(\.name) + (survey.containers ?? []).map(\.workload)
+    }
+
+    /// False if the cluster itself may need the namespace: a webhook, an API or a ClusterRoleBinding names it.
+    func isOfAnApp(_ namespace: String) -> Bool {
+        // A survey has only the digest of each value.
+        let digest = after["Namespace \(namespace)"]?["metadata.labels.kubernetes.io/metadata.name"]
+        guard let digest, !namespace.hasPrefix("kube-") else { return false }
+        return !after.contains { object, fields in
+            !object.contains("/") && fields.contains { $0.key.hasSuffix(".namespace") && $0.value == digest }
+        }
+    }
+
+    /// Returns the Deployments whose pods need a new start to try an object; nil if only a boot can try it.
+    func deployments(affectedBy object: Object) -> [String]? {
+        switch object.kind {
+        case "CronJob": return []
+        case "Deployment":
+            let old = before["Deployment \(object.name)"] ?? [:]
+            guard let new = fields(ofDeployment: object.name) else { return nil }
+            let changed = Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }
+            return changed.contains { $0.contains(/initContainers|\.volume|\.host[A-Z]/) }
+                ? nil : [object.name]
+        case "ConfigMap", "Secret", "Service", "ServiceAccount":
+            // Any pod of the namespace may read it, and each gets a variable for each Service.
+            let all = workloads.filter { $0.hasPrefix("\(object.namespace)/") }
+            let arePlain = all.allSatisfy { name in
+                fields(ofDeployment: name)?.keys.contains { $0.contains("initContainers") } == false
+            }
+            return arePlain && !all.isEmpty ? all : nil
+        default: return object.isOfRouting ? [] : nil
+        }
+    }
+
+    /// Nil if its pods cannot be replaced: it is another kind of workload, is paused, or belongs to an operator.
+    private func fields(ofDeployment name: String) -> [String: String]? {
+        after["Deployment \(name)"].flatMap { $0["spec.paused"] == nil ? $0 : nil }
+    }
+}
