@@ -91,10 +91,10 @@ spec:
       services: [{name: links, port: 4567}]
   tls: {}
 """
-TO_HTTPS = """apiVersion: traefik.io/v1alpha1
+TO_SUBPATH = """apiVersion: traefik.io/v1alpha1
 kind: Middleware
 metadata: {name: extra}
-spec: {redirectRegex: {regex: "^https?://(.*)", replacement: "https://${1}"}}
+spec: {redirectRegex: {regex: "^(https://[^/]+)/(.*)", replacement: "${1}/store/${2}"}}
 """
 HEADERS = """apiVersion: traefik.io/v1alpha1
 kind: Middleware
@@ -188,8 +188,8 @@ CHANGES = {
     ],
     # ptrlrd/spire-codex#913
     "read-only-mount": [(SHOP + "app.yaml", "mountPath: /documents}", "mountPath: /documents, readOnly: true}")],
-    # traefik/traefik#2925
-    "redirect-loop": [(SHOP + "middleware.yaml", None, TO_HTTPS), WITH_MIDDLEWARE],
+    # traefik/traefik#2925. Traefik no longer redirects to the same address, so this rule adds a folder each time.
+    "redirect-loop": [(SHOP + "middleware.yaml", None, TO_SUBPATH), WITH_MIDDLEWARE],
     # These are harmless changes of the same kinds.
     "with-liveness": [
         (LINKS + "app.yaml", READY, READY + liveness("httpGet: {path: /api/version, port: web}")),

@@ -1,7 +1,75 @@
-# Changes of charts, Applications and Vault's policies. Their verdicts are model-labelled.
-charts-liveness:
-  {lab: charts, change: liveness, result: failed, begins: ["liveness probe of links/links", "GET /live gives status 404"]}
+# Changes of charts, Applications and Vault's policies. cases.yml explains the keys.
+# The right results are model-labelled.
+
+# A container no longer sees its data.
+charts-sub-path:
+  {lab: charts, change: sub-path, result: failed,
+   says: ["claim links/links: is hidden from container links in pod links/links, which had 500 rows in /data"]}
+charts-hidden-documents:
+  {lab: charts, change: hidden-documents, result: failed,
+   says: ["claim shop/documents: is hidden from container shop in pod shop/shop, which had 41 files in /documents"]}
+charts-claim-name: {lab: charts, change: claim-name, result: failed, says: ["claim links/links: deleted with 500 rows"]}
+charts-empty-dir:
+  {lab: charts, change: empty-dir, result: failed, says: ["claim shop/documents: is hidden from container shop"]}
+charts-read-only-mount:
+  {lab: charts, change: read-only-mount, result: failed, says: ["write access of shop/shop to claim shop/documents is lost"]}
+
+# The lab cannot show what the change does.
 charts-network-policy:
   {lab: charts, change: network-policy, result: unproven, says: ["NetworkPolicy shop/only-this-namespace"]}
+charts-node-selector: {lab: charts, change: node-selector, result: unproven, says: ["the labels and taints of nodes"]}
+# This one was recorded on a host without cgroup controllers. On other hosts, it passes.
+charts-ok-resources: {lab: charts, change: ok-resources, result: unproven, says: ["memory limit"]}
+charts-rolling-update:
+  {lab: charts, change: rolling-update, result: passed, warns: ["only one node can have the claim links"]}
+
+# A guard is gone, or a route no longer works.
+charts-home-only-dropped:
+  {lab: charts, change: home-only-dropped, result: failed,
+   says: ["route https://go.acme.test/api/ reaches its app without middleware localIp@file"]}
+charts-auth-annotation:
+  {lab: charts, change: auth-annotation, result: failed, says: ["/admin/ gave status 401, and now gives status 200"]}
+charts-middleware-name:
+  {lab: charts, change: middleware-name, result: failed, says: ["/admin/ gave status 401, and now gives status 200"]}
+charts-route-priority:
+  {lab: charts, change: route-priority, result: failed, says: ["reaches its app without middleware localIp@file"]}
+charts-redirect-loop: {lab: charts, change: redirect-loop, result: failed, says: ["redirects without an end"]}
+charts-worker-labels:
+  {lab: charts, change: worker-labels, result: failed, says: ["Service shop/shop leads to 2 pods", "shop-worker"]}
+charts-policy-wide:
+  {lab: charts, change: policy-wide, result: failed,
+   says: ["role auth/kubernetes/role/shop may now read kvv2/data/erp/config"]}
+charts-policy-path: {lab: charts, change: policy-path, result: failed}
+
+# The change works at first, and fails later.
+charts-liveness:
+  {lab: charts, change: liveness, result: failed, begins: ["liveness probe of links/links", "GET /live gives status 404"]}
+charts-probe-without-curl:
+  {lab: charts, change: probe-without-curl, result: failed, says: ["liveness probe of links/links", "executable file not found"]}
 charts-restart-target:
   {lab: charts, change: restart-target, result: failed, begins: ["lease of shop/shop", "Secret database"]}
+charts-random-key:
+  {lab: charts, change: random-key, result: failed, begins: ["a restart of the pods", "written with another key"]}
+
+# A rollout or a job cannot succeed.
+charts-hook-account:
+  {lab: charts, change: hook-account, result: failed, says: ["Job migrate: FailedCreate", 'serviceaccount "migrate" not found']}
+charts-backup-key:
+  {lab: charts, change: backup-key, result: failed, says: ["its job cannot start", "couldn't find key db-password"]}
+charts-non-root: {lab: charts, change: non-root, result: failed, begins: ["go.acme.test/api/ answers 500"]}
+# This one is applied in the root repository, although its edit is in that of the app.
+charts-selector: {lab: charts, change: selector, from: fleet, result: failed, begins: ["spec.selector", "field is immutable"]}
+
+# These are harmless.
+charts-ok-moved-mount: {lab: charts, change: ok-moved-mount, result: passed}
+charts-ok-label: {lab: charts, change: ok-label, result: passed}
+charts-ok-env: {lab: charts, change: ok-env, result: passed}
+charts-ok-config: {lab: charts, change: ok-config, result: passed}
+charts-ok-route: {lab: charts, change: ok-route, result: passed}
+charts-ok-tag: {lab: charts, change: ok-tag, result: passed}
+charts-ok-second-app: {lab: charts, change: ok-second-app, result: passed}
+charts-ok-policy: {lab: charts, change: ok-policy, result: passed}
+charts-with-liveness: {lab: charts, change: with-liveness, result: passed}
+charts-with-headers: {lab: charts, change: with-headers, result: passed}
+charts-with-two-replicas: {lab: charts, change: with-two-replicas, result: passed}
+charts-with-new-names: {lab: charts, change: with-new-names, result: passed}
