@@ -31,4 +31,4 @@ fi
 # If this script ends by anything but Ctrl-C, `setpriv` interrupts the drills, which would otherwise go on. With TRACE,
 # their parent is strace, which does go on.
 "${tracer[@]}" setpriv --pdeathsig INT -- swift test --quiet --build-system native --skip-build --disable-xctest \
-    --filter "^Drills\\.(${DRILL_OTHERS//;/|}|OtherDrills)/" 9>&-
+    --filter "^Drills\\.(Longhorn/)?(${DRILL_OTHERS//;/|}|OtherDrills)/" 9>&-

@@ -44,7 +44,9 @@ tools=$cache/tools/openbao-$openbao
 
 vms=yes
 if [ -n "$chosen" ]; then
-    manifest=$root/Fixtures/${DRILL_PROFILE:-$(cat "$root/.drill-profile" 2>/dev/null || echo lab)}/profile.yml
+    profile=${DRILL_PROFILE:-$(cat "$root/.drill-profile" 2>/dev/null || echo lab)}
+    manifest=$root/Fixtures/$profile/profile.yml
+    [ -d "$root/Fixtures/$profile" ] || manifest=$root/Examples/$profile/drills/$profile/profile.yml
     if [ -f "$manifest" ]; then
         provider=${DRILL_PROVIDER:-$(sed -n 's/^provider: *\([a-z]*\).*/\1/p' "$manifest")}
         provider=${provider:-containers}

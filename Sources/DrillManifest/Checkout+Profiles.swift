@@ -46,7 +46,7 @@ extension Checkout {
             guard FileManager.default.fileExists(atPath: choiceFile) else { return }
             return try FileManager.default.removeItem(atPath: choiceFile)
         }
-        _ = try folder(ofProfile: name)
+        _ = try project(ofProfile: name).folder(ofProfile: name)
         try FileManager.default.createDirectory(atPath: stateFolder, withIntermediateDirectories: true)
         try "\(name)\n".write(toFile: choiceFile, atomically: true, encoding: .utf8)
     }

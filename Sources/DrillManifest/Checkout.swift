@@ -15,6 +15,8 @@ public struct Checkout: Sendable {
     /// Its top folder.
     public let path: String
     package let kind: Kind
+    /// For an example that was chosen from a clone of this package, the top folder of that clone.
+    var enclosingClone: String?
 
     /// Finds the project that `folder` is in or that its repository names, or takes the one that DRILL_ROOT names.
     ///
@@ -74,9 +76,9 @@ public struct Checkout: Sendable {
     /// The path of RECOVERY_MAP.md.
     public var recoveryMap: String { "\(path)/RECOVERY_MAP.md" }
 
-    /// The folder that gets `evidence/`: the project's own, unless that is an installation's.
+    /// The folder that gets `evidence/`: the project's own, unless that is an example's or an installation's.
     package var stateFolder: String {
-        guard kind == .installation else { return path }
+        guard kind == .installation else { return enclosingClone ?? path }
         let variables = Settings.current.variables
         let state = variables["XDG_STATE_HOME"] ?? "\(variables["HOME"] ?? NSHomeDirectory())/.local/state"
         return "\(state)/recovery-drills"

@@ -57,7 +57,22 @@ extension DrillCase {
     public static func of(_ drill: String) throws -> [DrillCase] {
         let cases = try TestFront.runner.chosen.cases.filter { $0.drill == drill }
         if cases.isEmpty { try TestFront.refuseEmpty(drill) }
+        return try isLonghornChosen ? [] : cases
+    }
+
+    /// The same for a suite in `Longhorn`. These suites get all cases of that example, and none of another profile.
+    package static func ofLonghorn(_ drill: String) throws -> [DrillCase] {
+        guard try isLonghornChosen else {
+            try TestFront.refuseWithoutLonghorn()
+            return []
+        }
+        let cases = try TestFront.runner.chosen.cases.filter { $0.drill == drill }
+        if cases.isEmpty { try TestFront.refuseEmpty(drill) }
         return cases
+    }
+
+    private static var isLonghornChosen: Bool {
+        get throws { try TestFront.runner.environment.checkout.isLonghornExample }
     }
 
     /// The cases of all drills of the chosen profile but these, which have suites of their own.
@@ -66,6 +81,7 @@ extension DrillCase {
     public static func ofDrills(except drills: [String]) throws -> [DrillCase] {
         // `make drill` always runs this suite, so the run is concluded even if every other test is skipped.
         TestFront.begin()
+        guard try !isLonghornChosen else { return [] }
         return try TestFront.runner.chosen.cases.filter { !drills.contains($0.drill) }
     }
 }

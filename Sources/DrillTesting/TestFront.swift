@@ -91,16 +91,33 @@ enum TestFront {
     ///
     /// - Parameter suite: A drill or a fidelity gate that has no case to run.
     static func refuseEmpty(_ suite: String) throws {
-        let arguments = CommandLine.arguments
         let environment = try runner.environment
-        let filters = zip(arguments, arguments.dropFirst()).compactMap { before, word in
+        let project = environment.checkout
+        try selection.refuseEmpty(
+            suite, filters: filters, of: environment.profile, prefix: project.prefixOfDrillSuites
+        ) {
+            let clone = project.isLonghornExample ? (try? Checkout()) ?? project : project
+            return clone.profileNames.compactMap { try? clone.profile(named: $0, environment: [:]) }
+        }
+    }
+
+    /// The same for a suite in `Longhorn`, while another profile is chosen. Only the first one throws.
+    static func refuseWithoutLonghorn() throws {
+        let profile = try runner.environment.profile
+        // This ignores CASES. If that leaves nothing to drill, the profile's own suites say so.
+        guard try Selection().isEmptied(by: filters, of: profile) else { return }
+        guard !hasRefusedLonghorn.exchange(true, ordering: .relaxed) else { return }
+        throw DrillError.noLonghorn(in: profile)
+    }
+
+    private static let hasRefusedLonghorn = Atomic(false)
+
+    /// The values of `--filter`.
+    private static var filters: [String] {
+        let arguments = CommandLine.arguments
+        return zip(arguments, arguments.dropFirst()).compactMap { before, word in
             before == "--filter"
                 ? word : word.hasPrefix("--filter=") ? String(word.dropFirst("--filter=".count)) : nil
-        }
-        try selection.refuseEmpty(suite, filters: filters, of: environment.profile) {
-            environment.checkout.profileNames.compactMap {
-                try? environment.checkout.profile(named: $0, environment: [:])
-            }
         }
     }
 }

@@ -34,7 +34,9 @@ final class GameDaySessionTests: Sendable {
             var record = RunRecord()
             (record.gameDay, record.profile) = (settings.gameDay, settings.profile)
             let run = try self.store.openRun(record)
-            for one in try selection.choose(from: self.checkout.profile(as: settings)).cases {
+            for one in try selection.choose(
+                from: self.checkout.profile(named: settings.profile ?? "", environment: [:])
+            ).cases {
                 self.asked.withLock { $0.append("\(settings.provider ?? ""): \(one.name)") }
                 var verdict = Verdict(drill: one.drill, case: one.name)
                 verdict.sandbox = .init(provider: "none", accelerator: "none", profile: "cluster")

@@ -3,12 +3,16 @@ import DrillKit
 import Foundation
 import Testing
 
+@testable import DrillEngine
 @testable import drillctl
 
 /// `drillctl run`, `make drill` and the suites of `swift test` choose by one rule.
 struct FrontsTests {
     private let checkout = Checkout(path: Program.checkout)
-    private static let tests = ["Drills.VaultSeal/vaultIsSealed(_:)", "Drills.NodeKill/aMachineIsDown(_:)"]
+    private static let tests = [
+        "Drills.VaultSeal/vaultIsSealed(_:)", "Drills.NodeKill/aMachineIsDown(_:)",
+        "Drills.Longhorn/NodeLoss/aNodeIsDead(_:)",
+    ]
 
     private func titles(_ selection: Selection) throws -> [String] {
         let chosen = try selection.choose(
@@ -19,7 +23,7 @@ struct FrontsTests {
     private func ofMake(_ variables: [String: String]) throws -> Selection {
         try Selection(
             ofMake: Settings(variables: variables), for: checkout.profile(named: "cluster", environment: [:]),
-            tests: Self.tests)
+            in: checkout, tests: Self.tests)
     }
 
     @Test(arguments: [
@@ -49,6 +53,33 @@ struct FrontsTests {
         let selection = try Run.parse(arguments).selection
         #expect(throws: DrillError.self) { try titles(selection) }
         #expect(throws: DrillError.self) { try titles(ofMake(variables)) }
+    }
+
+    @Test func `the filter Longhorn chooses each drill of the example, and each has a suite`() throws {
+        let example = checkout.project(ofProfile: "k3s-longhorn")
+        let profile = try example.profile(named: "k3s-longhorn", environment: [:])
+        let selection = try Selection(
+            ofMake: Settings(variables: ["FILTER": "Longhorn"]), for: profile, in: example, tests: Self.tests)
+        let source = try String(contentsOfFile: "\(checkout.path)/Drills/Longhorn.swift", encoding: .utf8)
+        let suites = source.matches(of: /ofLonghorn\("(\w+)"\)/).map { String($0.1) }
+        #expect(try selection.choose(from: profile, in: example).names == suites)
+        #expect(example.stateFolder == checkout.path)
+    }
+
+    @Test func `the filter Longhorn names its profile if another is chosen`() {
+        let error = #expect(throws: DrillError.self) { try ofMake(["FILTER": "Longhorn"]) }
+        #expect(error?.description.contains("drillctl use k3s-longhorn") == true)
+    }
+
+    @Test func `only the example needs KVM`() throws {
+        func check(_ profile: String, device: String) throws {
+            let settings = Settings(variables: ["DRILL_ROOT": checkout.path, "DRILL_PROFILE": profile])
+            try DrillEnvironment(settings: settings).requireKVMForLonghorn(device: device)
+        }
+        let error = #expect(throws: DrillError.self) { try check("k3s-longhorn", device: "/dev/no-kvm") }
+        #expect(error?.description.contains("needs KVM, but this host has no /dev/no-kvm") == true)
+        try check("k3s-longhorn", device: "/dev/null")
+        try check("lab", device: "/dev/no-kvm")
     }
 
     @Test func `only make reads its variables, and nothing stale is no failure`() async throws {

@@ -14,7 +14,7 @@ PASSES = dict.fromkeys(SEALS, "")
 @pytest.fixture(scope="module")
 def mac(tmp_path_factory):
     with isolated_mac(tmp_path_factory.mktemp("swift"), "limactl", swift_folder()) as mac:
-        for name in "RECOVERY_MAP.md", "Fixtures/cluster/profile.yml":
+        for name in "RECOVERY_MAP.md", "Fixtures/cluster/profile.yml", "Examples/k3s-longhorn/RECOVERY_MAP.md":
             write(mac.checkout, {name: (REPOSITORY / name).read_text()})
         mac.build_swift_package()
         yield mac
@@ -83,6 +83,13 @@ def test_a_run_that_fails_after_its_verdicts_does_not_pass(mac):
 
 def test_a_drill_of_another_lab_does_not_pass(mac):
     assert "profile cluster has no TotalLoss" in swift_test(mac, "TotalLoss", status=1)
+
+
+def test_the_drills_of_longhorn_run_only_with_their_profile(mac):
+    assert "drillctl use k3s-longhorn" in swift_test(mac, "Longhorn", status=1)
+    write(mac.checkout, {".drill-profile": "k3s-longhorn\n"})
+    answer(mac, {"pi3 with Vault&apos;s volume": ""}, drill="NodeLoss")
+    assert swift_test(mac, "NodeLoss").count("with 1 test case passed") == 1
 
 
 def test_without_a_choice_and_without_lima(mac):

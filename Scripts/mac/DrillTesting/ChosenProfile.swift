@@ -11,6 +11,10 @@ struct ChosenProfile {
 
     var name: String { choice ?? "lab" }
 
+    /// The profile of the example that has a RECOVERY_MAP.md of its own.
+    static let longhorn = "k3s-longhorn"
+    var isLonghorn: Bool { name == Self.longhorn }
+
     private init() {
         let remembered = (try? Self.text(of: ".drill-profile"))?.trimmingCharacters(
             in: .whitespacesAndNewlines)
@@ -20,7 +24,8 @@ struct ChosenProfile {
 
     /// Its cases in RECOVERY_MAP.md, which `drillctl map check` keeps equal to the profile's own.
     func cases() throws -> [DrillCase] {
-        let rows = try Self.text(of: "RECOVERY_MAP.md").split(whereSeparator: \.isNewline).map { line in
+        let map = isLonghorn ? "Examples/\(name)/RECOVERY_MAP.md" : "RECOVERY_MAP.md"
+        let rows = try Self.text(of: map).split(whereSeparator: \.isNewline).map { line in
             Self.items(in: String(line).replacing("\\|", with: ""), between: "|")
         }
         // The table of waivers has four columns.
@@ -42,16 +47,17 @@ struct ChosenProfile {
     }
 
     /// `swift test` passes when a suite has no case, so a `--filter` that selects only such suites is an error.
-    func refuseIfAskedFor(_ suite: String) throws {
+    func refuseIfAskedFor(_ suite: String, advice: String = "drillctl use") throws {
         let words = CommandLine.arguments.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
         let filters = zip(words, words.dropFirst()).compactMap { option, value in
             option == "--filter" ? try? Regex(value) : nil
         }
-        let suites = try (cases().map(\.drill) + gates).map { "Drills.\($0)/" }
+        let drills = try cases().map { isLonghorn ? "Longhorn/\($0.drill)" : $0.drill }
+        let suites = (drills + gates).map { "Drills.\($0)/" }
         let selectsAnother = filters.contains { filter in suites.contains { $0.contains(filter) } }
         guard !filters.isEmpty, !selectsAnother else { return }
         throw Problem(
-            "profile \(name) has no \(suite), so nothing would be drilled; choose another with `drillctl use`"
+            "profile \(name) has no \(suite), so nothing would be drilled; choose another with `\(advice)`"
         )
     }
 

@@ -37,12 +37,26 @@ extension DrillCase {
     package static func of(_ drill: String) throws -> [DrillCase] {
         let cases = try ChosenProfile.current.cases().filter { $0.drill == drill }
         if cases.isEmpty { try ChosenProfile.current.refuseIfAskedFor(drill) }
+        guard !ChosenProfile.current.isLonghorn else { return [] }
+        RunInVM.select(cases)
+        return cases
+    }
+
+    /// The same for a suite in `Longhorn`. These suites get all cases of that example, and none of another profile.
+    package static func ofLonghorn(_ drill: String) throws -> [DrillCase] {
+        guard ChosenProfile.current.isLonghorn else {
+            try ChosenProfile.current.refuseIfAskedFor(
+                "Longhorn", advice: "drillctl use \(ChosenProfile.longhorn)")
+            return []
+        }
+        let cases = try ChosenProfile.current.cases().filter { $0.drill == drill }
         RunInVM.select(cases)
         return cases
     }
 
     /// The cases of all drills of the chosen profile but these, which have suites of their own.
     package static func ofDrills(except drills: [String]) throws -> [DrillCase] {
+        guard !ChosenProfile.current.isLonghorn else { return [] }
         let cases = try ChosenProfile.current.cases().filter { !drills.contains($0.drill) }
         RunInVM.select(cases)
         return cases

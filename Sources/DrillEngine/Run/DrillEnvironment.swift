@@ -79,6 +79,7 @@ public struct DrillEnvironment: Sendable {
     private func findOrBuild() async throws -> DrillFixture {
         // `parity.yml` is checked first, so that a mistake in it is reported before the long build.
         try profile.checkParityManifest()
+        try requireKVMForLonghorn()
         try await cleanUpAfterCrashedRuns()
         let commit = await Commit(of: checkout)
         let log = BuildLog(in: cache)

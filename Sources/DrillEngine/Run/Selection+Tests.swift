@@ -5,7 +5,9 @@ extension Selection {
     ///
     /// - Parameter tests: The ids of all tests, each of which begins with its suite, such as `Drills.VaultSeal/`.
     /// - Throws: `DrillError` if FILTER matches no drill of the profile.
-    package init(ofMake settings: Settings, for profile: any Profile, tests: [String]) throws {
+    package init(ofMake settings: Settings, for profile: any Profile, in project: Checkout, tests: [String])
+        throws
+    {
         try settings.checkSwitches()
         self.init(cases: CaseSelection.names(in: settings.cases ?? ""), isStale: settings.stale == "1")
         isBadNight = settings.isBadNight
@@ -13,8 +15,15 @@ extension Selection {
         // `gates` are checks that the lab is like production. They have no cases, so setting CASES excludes them.
         let gateNames = cases.isEmpty ? profile.gates.map(\.name) : []
         drills = try Self.suites(
-            among: profile.drills.map(\.name) + gateNames, matching: filter, tests: tests)
+            among: profile.drills.map(\.name), beginningWith: project.prefixOfDrillSuites, matching: filter,
+            tests: tests)
+        drills += try Self.suites(among: gateNames, beginningWith: "Drills.", matching: filter, tests: tests)
         guard !drills.isEmpty else {
+            if try !Self.suites(among: ["Longhorn"], beginningWith: "Drills.", matching: filter, tests: tests)
+                .isEmpty
+            {
+                throw DrillError.noLonghorn(in: profile)
+            }
             throw DrillError(
                 "no drill of profile \(profile.name) matches FILTER='\(filter)'",
                 next: "`drillctl explain` lists them")
@@ -26,14 +35,16 @@ extension Selection {
     /// A suite is selected if `filter` matches its name or one of its tests.
     ///
     /// - Parameter tests: The ids of all tests. An id begins with its suite, such as `Drills.VaultSeal/`.
-    private static func suites(among names: [String], matching filter: String, tests: [String]) throws
+    private static func suites(
+        among names: [String], beginningWith prefix: String, matching filter: String, tests: [String]
+    ) throws
         -> [String]
     {
         guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
             throw DrillError("FILTER='\(filter)' is not a valid regular expression")
         }
         return names.filter { name in
-            let suiteID = "Drills.\(name)/"
+            let suiteID = "\(prefix)\(name)/"
             let testsOfSuite = tests.filter { test in test.hasPrefix(suiteID) }
             return suiteID.contains(pattern) || testsOfSuite.contains { test in test.contains(pattern) }
         }
@@ -53,15 +64,13 @@ extension Selection {
     ///
     /// - Parameters:
     ///   - suite: The name of a test suite that has no case to run, such as `VaultSeal`. The error mentions it.
+    ///   - prefix: What comes before a drill's name in the ids of its tests.
     ///   - profiles: Returns all profiles of the project, so that the error can suggest another one.
     package func refuseEmpty(
-        _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
+        _ suite: String, filters: [String], of profile: any Profile, prefix: String = "Drills.",
+        among profiles: () -> [any Profile]
     ) throws {
-        // `choose` keeps only the drills that have a case which matches the environment variable CASES.
-        let drillSuites = try choose(from: profile).names
-        // A fidelity gate checks that the lab is like production. Each one is a test suite too.
-        let fidelityGateSuites = profile.gates.map(\.name)
-        guard Self.filters(filters, missAllOf: drillSuites + fidelityGateSuites) else { return }
+        guard try isEmptied(by: filters, of: profile, prefix: prefix) else { return }
         if profile.hasSuite(named: suite) {
             // The profile has this drill, so CASES must have excluded all its cases.
             let caseNames = try profile.drill(named: suite).cases.map(\.name).joined(separator: "; ")
@@ -75,16 +84,32 @@ extension Selection {
             })
     }
 
-    /// Whether the filters of `swift test` exclude all of these suites.
+    /// Whether the filters of `swift test` exclude each chosen drill and each fidelity gate of the profile.
     ///
     /// Invalid regular expressions are ignored. If no filter remains, nothing is excluded.
-    private static func filters(_ filters: [String], missAllOf suites: [String]) -> Bool {
+    package func isEmptied(by filters: [String], of profile: any Profile, prefix: String = "Drills.") throws
+        -> Bool
+    {
+        // `choose` keeps only the drills that have a case which matches the environment variable CASES.
+        let suites =
+            try choose(from: profile).names.map { "\(prefix)\($0)/" }
+            + profile.gates.map { "Drills.\($0.name)/" }
         let patterns = filters.compactMap { try? Regex($0) }
-        guard !patterns.isEmpty else { return false }
-        let selectsAnySuite = suites.contains { name in
-            patterns.contains { pattern in "Drills.\(name)/".contains(pattern) }
-        }
-        return !selectsAnySuite
+        return !patterns.isEmpty && !suites.contains { suite in patterns.contains { suite.contains($0) } }
+    }
+}
+
+extension Checkout {
+    /// What comes before a drill's name in the ids of its tests.
+    package var prefixOfDrillSuites: String { isLonghornExample ? "Drills.Longhorn/" : "Drills." }
+}
+
+extension DrillError {
+    /// The error for a filter that chooses only Longhorn's drills, while another profile is chosen.
+    package static func noLonghorn(in profile: any Profile) -> DrillError {
+        DrillError(
+            "profile \(profile.name) has no Longhorn, so nothing would be drilled",
+            next: "choose the profile that has it: drillctl use \(Checkout.longhornProfile)")
     }
 }
 

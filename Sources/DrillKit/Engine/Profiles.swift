@@ -19,13 +19,6 @@ extension Checkout {
         return try manifestProfile(named: name, as: settings)
             ?? BuiltInProfile(name: name, in: self, otherRunbook: settings.runbook)
     }
-
-    /// The profile that some settings choose.
-    package func profile(as settings: Settings) throws -> any Profile {
-        try profile(
-            named: settings.profile ?? chosenProfile(environment: settings.variables),
-            environment: settings.variables)
-    }
 }
 
 /// The providers that there are.
@@ -62,8 +55,8 @@ extension DrillEnvironment {
     package init(settings: Settings, say: @escaping @Sendable (String) -> Void = DrillEnvironment.announce)
         throws
     {
-        let checkout = try Checkout(environment: settings.variables)
-        let profile = try checkout.profile(as: settings)
+        let (checkout, name) = try Checkout.chosen(by: settings)
+        let profile = try checkout.profile(named: name, environment: settings.variables)
         let provider = try Providers.named(settings.provider ?? profile.defaultProvider)
         if profile is BuiltInProfile, provider.name != profile.defaultProvider {
             throw DrillError(

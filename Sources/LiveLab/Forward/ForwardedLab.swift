@@ -59,6 +59,8 @@ package struct ForwardedLab: Sendable {
     }
 
     private func manifest() throws -> ProfileManifest? {
-        try first.record.flatMap { try Checkout().manifestProfile(named: $0.profile) }?.manifest
+        try first.record.flatMap {
+            try Checkout().project(ofProfile: $0.profile).manifestProfile(named: $0.profile)
+        }?.manifest
     }
 }

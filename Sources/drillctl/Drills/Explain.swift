@@ -26,10 +26,11 @@ struct Explain: ParsableCommand {
 
     func run() throws {
         let profile = try choice.load()
+        let project = try Checkout().project(ofProfile: profile.name)
         if chosenByMake {
             let selection = try Selection(
-                ofMake: .current, for: profile, tests: Array(AnyIterator { readLine() }))
-            return print(try selection.choose(from: profile).names.joined(separator: ";"))
+                ofMake: .current, for: profile, in: project, tests: Array(AnyIterator { readLine() }))
+            return print(try selection.choose(from: profile, in: project).names.joined(separator: ";"))
         }
         if let cases {
             return print(try CaseSelection.drills(of: profile, having: cases).joined(separator: "\n"))
@@ -43,7 +44,7 @@ struct Explain: ParsableCommand {
                 "\(gate[0]) is a \(gate[1]). It breaks nothing; docs/fidelity-gates.md says what it checks.")
         }
         let definition = try profile.drill(named: drill)
-        let row = try RecoveryMap(contentsOf: Checkout().recoveryMap).row(
+        let row = try RecoveryMap(contentsOf: project.recoveryMap).row(
             profile: profile.name, drill: definition.name)
         let section = try profile.runbook().section(titled: row.section, drill: row.drill, case: nil)
         print(Self.text(definition, section, row, human: try profile.manualSteps()), terminator: "")

@@ -102,7 +102,8 @@ struct PlanCheck: ParsableCommand {
         if profile != nil || (protect.isEmpty && zoneId == nil) {
             let checkout = try Checkout()
             let name = profile ?? checkout.chosenProfile()
-            guard let own = try checkout.manifestProfile(named: name)?.planRules else {
+            guard let own = try checkout.project(ofProfile: name).manifestProfile(named: name)?.planRules
+            else {
                 throw DrillError(
                     "profile \(name) has no gate Plan, so there are no rules",
                     next: "name another with --profile, or give --protect and --zone-id")

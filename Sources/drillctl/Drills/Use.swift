@@ -13,6 +13,7 @@ struct Use: ParsableCommand {
 
             Examples:
               $ drillctl use cluster
+              $ drillctl use k3s-longhorn
               $ drillctl use --forget
             """)
 
@@ -25,7 +26,7 @@ struct Use: ParsableCommand {
 
     func run() throws {
         let checkout = try Checkout()
-        if let profile { _ = try checkout.profile(named: profile) }
+        if let profile { _ = try checkout.project(ofProfile: profile).profile(named: profile) }
         if forget || profile != nil { try checkout.remember(profile: profile) }
         let meant = checkout.chosenProfile()
         if let profile, profile != meant { tell("DRILL_PROFILE=\(meant) overrides this choice; unset it") }

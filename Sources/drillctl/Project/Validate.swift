@@ -32,7 +32,8 @@ struct Validate: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Only this profile. (default: all)", valueName: "name")) var profile: String?
 
     func run() async throws {
-        let checkout = try Checkout()
+        let found = try Checkout()
+        let checkout = profile.map(found.project) ?? found
         guard checkout.kind != .installation || profile != nil else {
             throw DrillError("there is no project here", next: "run `drillctl init` in your repository")
         }
@@ -41,7 +42,7 @@ struct Validate: AsyncParsableCommand {
         var problems: [String] = []
         var gaps: [String] = []
         var unread = 0
-        async let ofMap = MapCommand.check().problems().map(\.description)
+        async let ofMap = MapCommand.check(of: checkout).problems().map(\.description)
         for name in names {
             let found = try await Interrupt.guarding("the check of the plays") {
                 try await Self.check(name, in: checkout)

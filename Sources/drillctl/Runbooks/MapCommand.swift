@@ -11,8 +11,8 @@ struct MapCommand: ParsableCommand {
         subcommands: [Check.self, Stale.self, MapUpdate.self])
 
     /// The map of the checkout, with the runbooks and drills that it ties together.
-    static func check(map path: String? = nil) throws -> MapCheck {
-        let checkout = try Checkout()
+    static func check(map path: String? = nil, of project: Checkout? = nil) throws -> MapCheck {
+        let checkout = try project ?? Checkout()
         // CLUSTER_RECOVERY stands in for the runbook of the profile that is being drilled, not for all of them.
         let variables = Settings.current.variables
         let chosen = checkout.chosenProfile()

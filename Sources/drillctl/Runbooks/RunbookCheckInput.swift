@@ -23,13 +23,14 @@ struct RunbookCheckInput {
 
     init(path: String?, profile named: String?, manifest file: String?, map: String?) throws {
         let folder = file.map { URL(filePath: $0).standardizedFileURL.deletingLastPathComponent().path }
-        let checkout = try? Checkout(from: folder ?? FileManager.default.currentDirectoryPath)
+        let found = try? Checkout(from: folder ?? FileManager.default.currentDirectoryPath)
         let document = try file.map { try YAMLNode(contentsOf: $0) }
         // A file with a `runbook` key alone has settings to try, and describes no profile.
         let isProfile = try document?.entries().contains { $0.key != "runbook" } == true
         let name =
             named ?? (isProfile ? folder.map { URL(filePath: $0).lastPathComponent } : nil)
-            ?? checkout?.chosenProfile() ?? ProfileFolder.chosen
+            ?? found?.chosenProfile() ?? ProfileFolder.chosen
+        let checkout = found?.project(ofProfile: name)
 
         var described: ManifestProfile?
         if let document, let folder, isProfile {

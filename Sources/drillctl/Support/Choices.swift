@@ -26,7 +26,10 @@ struct ProfileChoice: ParsableArguments {
     }
 
     /// The chosen profile alone, for commands that start no machine.
-    func load() throws -> any Profile { try Checkout().profile(as: settings) }
+    func load() throws -> any Profile {
+        let (project, name) = try Checkout.chosen(by: settings)
+        return try project.profile(named: name, environment: settings.variables)
+    }
 }
 
 /// The options `--verbose` and `--quiet`, for every command that runs cases; they take effect when they are parsed.
