@@ -15,6 +15,8 @@ api_addr = "http://127.0.0.1:8200"
 cluster_addr = "https://127.0.0.1:8201"
 """
 LOGIN = f"export VAULT_ADDR={ADDRESS} VAULT_TOKEN=$(jq -r .root_token {KEYS})\n"
+UNSEAL = f"""jq '{{key: .keys[0]}}' {KEYS} | curl -fsS {ADDRESS}/v1/sys/unseal -d @-
+until curl -fs {ADDRESS}/v1/sys/health; do sleep 0.1; done"""
 # Takes one request on each line, and prints its status and its answer.
 CLIENT = f"""import http.client, json, sys
 connection, token = http.client.HTTPConnection("127.0.0.1", 8200), json.load(open("{KEYS}"))["root_token"]
@@ -32,8 +34,7 @@ def start(machine, program, settings=""):
     machine.serve(f"exec {program} server -config /tmp/vault.hcl", until=f"curl -s {ADDRESS}")
     machine.run(f"""mkdir -p $(dirname {KEYS})
         curl -fsS {ADDRESS}/v1/sys/init -d '{{"secret_shares": 1, "secret_threshold": 1}}' >{KEYS}
-        jq '{{key: .keys[0]}}' {KEYS} | curl -fsS {ADDRESS}/v1/sys/unseal -d @-
-        until curl -fs {ADDRESS}/v1/sys/health; do sleep 0.1; done""")
+        {UNSEAL}""")
 
 
 @pytest.fixture
@@ -204,6 +205,16 @@ def test_a_deleted_secret_is_lost_although_it_is_still_listed(vault):
         "policy app": ["content"],
         "secret kv-v2/app/deleted": ["all"],
     }
+
+
+def test_the_server_may_get_another_address_and_an_issuer_that_was_set_must_stay(vault):
+    vault.run(f"{LOGIN} bao write identity/oidc/provider/own issuer=https://login.lab.test")
+    before = vault.read("vault", vault=ADDRESS)
+    vault.run(f"{LOGIN} bao write identity/oidc/provider/own issuer=; pkill -x bao; while pgrep -x bao; do :; done")
+    vault.serve("BAO_API_ADDR=http://127.0.0.2:8200 exec bao server -config /tmp/vault.hcl", until=f"curl -s {ADDRESS}")
+    vault.run(UNSEAL)
+    lost = before.lost_in(vault.read("vault", vault=ADDRESS))
+    assert lost == {"definition of identity/oidc/provider/own": ["setting issuer"]}
 
 
 def test_its_storage_is_one_item_and_without_a_token_it_is_not_read(vault):

@@ -174,11 +174,22 @@ def read_secrets(place: Place, vault: Vault, mount: Json, is_versioned: bool) ->
             place.add_within(mount, "secret", path + secret, parts=own, extras=list(own))
 
 
+def without_own_address(record: Json, vault: Vault) -> Json:
+    """An OIDC provider without an issuer shows the address of the active server, which is new for each pod."""
+    if issuer := record.get("issuer"):
+        for node in vault.ask("GET", "sys/ha-status", empty=(400, 404, 500)).get("nodes") or []:
+            if issuer.startswith(f"{node['api_address']}/v1/"):
+                return record | {"issuer": issuer.removeprefix(node["api_address"])}
+    return record
+
+
 def read_records(place: Place, vault: Vault, mount: Json, accessors: dict[str, str]) -> None:
     records = dict(vault.records(mount["name"]))
     if mount["name"] == "sys/":
         records |= {f"sys/audit/{name}": device for name, device in vault.ask("GET", "sys/audit").items()}
         records[AUDITED_HEADERS] = vault.ask("GET", AUDITED_HEADERS).get("headers", {})
+    if mount["name"] == "identity/":
+        records = {path: without_own_address(record, vault) for path, record in records.items()}
     names = accessors | {record["id"]: path for path, record in records.items() if "id" in record}
     for path, record in records.items():
         if record:
