@@ -32,6 +32,8 @@ downloads:
   # The set k3s has GitHub and Docker Hub, with Longhorn's chart and most images. Quay has the operator's sidecar.
   hosts: [k3s, quay, charts.longhorn.io, helm.releases.hashicorp.com]
 
+buckets: ["http://192.168.1.210:9000/longhorn"]
+
 provision:
   - ansible: {playbook: plays/site.yml, inventory: inventory/hosts.yml}
 afterBoot: {script: plays/scripts/unseal.sh, timeout: 15m}

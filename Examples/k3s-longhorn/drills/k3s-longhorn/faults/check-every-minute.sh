@@ -5,4 +5,6 @@ set -euo pipefail
 
 kubectl -n longhorn-system patch settings.longhorn.io snapshot-data-integrity-cronjob --type=merge \
     --patch='{"value": "{\"v1\": \"* * * * *\", \"v2\": \"0 0 */7 * *\"}"}'
-until kubectl -n longhorn-system get snapshots.longhorn.io before-the-fault -o 'jsonpath={.status.checksum}' | grep .; do sleep 1; done
+until kubectl -n longhorn-system get snapshots.longhorn.io -o 'jsonpath={.items[?(@.spec.createSnapshot==true)].status.checksum}' | grep .; do
+    sleep 1
+done

@@ -11,6 +11,8 @@ kubectl -n longhorn-system get replicas.longhorn.io -l "longhornvolume=$volume" 
 set -euo pipefail
 cd "$1"
 for old in "$3"-{00000000,ffffffff}; do
+    # The drill takes its backup again after the recovery.
+    [ ! -e "$old" ] || continue
     mkdir "$old"
     # tar keeps holes and written zeros apart. It exits with 1 because the head changes while it is read.
     { tar --create --sparse --directory="$2" . || [ $? = 1 ]; } | tar --extract --directory="$old"

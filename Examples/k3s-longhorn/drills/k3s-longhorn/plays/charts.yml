@@ -24,6 +24,10 @@
     - name: Wait for the storage class
       ansible.builtin.command: kubectl wait --for=create storageclass/longhorn --timeout=10m
       changed_when: false
+    - name: Back up each volume every night
+      ansible.builtin.command: kubectl apply --namespace=longhorn-system --filename={{ playbook_dir }}/files/backups.yml
+      register: applied
+      changed_when: applied.stdout is search('created|configured')
     # Vault is not Ready until it is unsealed, so Helm must not wait for it.
     - name: Install Vault
       ansible.builtin.command: >-
@@ -34,12 +38,22 @@
       ansible.builtin.command:
         cmd: bash {{ playbook_dir }}/scripts/set-up-vault.sh
         creates: /safe/ledger-token
+    # Longhorn would look at its backup target only after five minutes. Until then, its job saves nothing and still succeeds.
+    - name: Wait until Longhorn has reached the bucket
+      ansible.builtin.shell: |
+        set -eu
+        target='--namespace=longhorn-system backuptargets.longhorn.io/default'
+        kubectl patch $target --type=merge --patch="{\"spec\": {\"syncRequestedAt\": \"$(date -u +%FT%TZ)\"}}"
+        kubectl wait $target --for='jsonpath={.status.available}=true' --timeout=5m
+      changed_when: false
     - name: Install the Vault Secrets Operator
       ansible.builtin.command: >-
         helm upgrade --install vso vault-secrets-operator --repo=https://helm.releases.hashicorp.com
         --version={{ vso_chart_version }} --namespace=tools --values={{ playbook_dir }}/values/vso.yml --wait --timeout=10m
       changed_when: true
+      tags: secrets-operator
     - name: Have it deliver one secret
       ansible.builtin.command: kubectl apply --namespace=tools --filename={{ playbook_dir }}/files/canary.yml
       register: applied
       changed_when: applied.stdout is search('created|configured')
+      tags: secrets-operator
