@@ -83,7 +83,7 @@ def source_of(lab, scratch):
     return scratch
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", [name for name in CASES if "lab" in CASES[name]])
 def test_record(name, new_project, tmp_path, request):
     entry = CASES[name]
     if entry["lab"] == "charts":

@@ -16,6 +16,8 @@ package struct BackupJobs {
         var perhapsRead: [String: Set<String>] = [:]
         /// The labels of the databases that it has read through their servers.
         var dumped: Set<String> = []
+        /// The claims of whose volumes Longhorn has made a backup while it ran.
+        var savedClaims: Set<String> = []
         /// The folders of data that it has listed, by their machines.
         var listed: [String: Set<String>] = [:]
         var writesObjects = false
@@ -115,6 +117,7 @@ package struct BackupJobs {
         }
         coverage = DataCoverage(
             data: withBackups, jobs: jobs, alwaysRead: whileIdle.read, counted: Set(counts.keys),
+            longhornClaims: Set(survey.longhornVolumes.keys),
             remarks: remarks)
         // An hourly job may have had nothing to upload at first.
         coverage.idleJobs = failures.sorted { $0.key < $1.key }.compactMap { number, error in
@@ -133,6 +136,7 @@ package struct BackupJobs {
         let watch = try await FileReads(of: files.merging(data) { $0.union($1) }, in: lab)
         _ = try await (stampOnMachines, stampAtHome)
         var job = Job(scheduled: scheduled)
+        let backupsBefore = try await VolumeBackups(in: lab, surveyedAs: survey)
         let began = Date()
         if let section = scheduled.section {
             try await lab.testbed?.follow(section, timeout: .seconds(300))
@@ -159,7 +163,10 @@ package struct BackupJobs {
             return "find / \(pruned.joined()) -type f -size +0 -cnewer /run/drill-stamp -print || true"
         }.mapValues(Set.init)
         job.writesObjects = sandbox.hasObjects(writtenSince: began)
-        job.places = job.writesObjects ? ["a bucket"] : []
+        job.savedClaims = try await VolumeBackups(in: lab, surveyedAs: survey).claims(
+            savedSince: backupsBefore)
+        job.places =
+            job.writesObjects ? ["a bucket"] : job.savedClaims.isEmpty ? [] : ["Longhorn's backup target"]
         if try await isAtHome { job.places.append("the operator's side") }
         return job
     }

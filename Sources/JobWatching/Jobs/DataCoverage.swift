@@ -15,14 +15,27 @@ package struct DataCoverage {
     var alwaysRead: [String: Set<String>] = [:]
     /// The databases of which it is known how often they were read, by their labels.
     var counted: Set<String> = []
+    /// The claims whose volumes are Longhorn's. It is known of each whether a job has saved it.
+    var longhornClaims: Set<String> = []
     var remarks: [String] = []
     /// The jobs that never run or fail, each with the reason.
     package var idleJobs: [String] = []
     /// The job from whose backup a section has put a part back, by the label of that part.
     package var restoredFrom: [String: Int] = [:]
 
-    /// The jobs that have read a part and made a copy, and whether they have read all of it.
+    /// The jobs that have made a copy of a part, and whether they have copied all of it.
     package func savers(of part: LabData.Part) -> (jobs: [Int], isWhole: Bool) {
+        let (ofFiles, ofVolumes) = (readers(of: part), volumeSavers(of: part))
+        return ofVolumes.isEmpty ? ofFiles : (Set(ofFiles.jobs + ofVolumes).sorted(), true)
+    }
+
+    /// The jobs that have had Longhorn save each volume on which a part is.
+    func volumeSavers(of part: LabData.Part) -> [Int] {
+        jobs.filter { part.isOn(claims: $1.savedClaims) }.keys.sorted()
+    }
+
+    /// The jobs that have read a part and made a copy, and whether they have read all of it.
+    private func readers(of part: LabData.Part) -> (jobs: [Int], isWhole: Bool) {
         let members = members(of: part)
         let read = jobs.filter { !$1.places.isEmpty }.mapValues { job in
             members.indices.filter { job.read[members[$0].machine]?.contains(members[$0].path) == true }
@@ -57,7 +70,7 @@ package struct DataCoverage {
         }
         guard !mayBeRead else { return false }
         let isSeen = part.server == nil ? !members(of: part).isEmpty : counted.contains(part.label)
-        return isSeen || jobs.values.allSatisfy(\.places.isEmpty)
+        return isSeen || !volumeSavers(of: part).isEmpty || jobs.values.allSatisfy(\.places.isEmpty)
     }
 
     /// Some jobs, with the later ones that carry their files on.
@@ -181,6 +194,10 @@ private struct Restore {
 }
 
 extension LabData.Part {
+    func isOn(claims: Set<String>) -> Bool {
+        !files.isEmpty && files.allSatisfy { $0.claim.map(claims.contains) == true }
+    }
+
     /// Its plain files, or a sample of them.
     var watchedFiles: [(machine: String, path: String)] {
         let all = files.flatMap { file in file.members.sorted().map { (file.machine, $0) } }

@@ -140,14 +140,15 @@ extension DataCoverage {
             return found
         }
         let watched = Set(members(of: part).map(\.path))
+        let isVolumeSaved = !volumeSavers(of: part).isEmpty
         for file in part.files {
             let own = file.members.filter(watched.contains)
             let read = own.count { path in
                 savers.contains { jobs[$0]?.read[file.machine]?.contains(path) == true }
             }
-            if 2 * read > own.count {
+            if isVolumeSaved || 2 * read > own.count {
                 found.saved.insert(file.item.id)
-            } else if !own.isEmpty {
+            } else if !own.isEmpty || part.isOn(claims: longhornClaims) {
                 found.unsaved.insert(file.item.id)
             }
         }

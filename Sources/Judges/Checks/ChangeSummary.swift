@@ -131,7 +131,9 @@ struct ChangeSummary {
         }
         let migratedEmptyTables = emptyTables.filter(\.isMigrated).map(\.sentence)
         let backupWarnings = backups?.warnings ?? []
+        let fewerReplicas = record.survey?.readings.first?.after.warningsOfFewerReplicas(than: before) ?? []
         return toleratedLosses + requiredColumns + migratedEmptyTables + backupWarnings + forgottenFolders
+            + fewerReplicas
     }
 
     /// The lab's empty tables, in which a loss of data would go unnoticed.

@@ -205,7 +205,10 @@ def add_listed_fields(place: Place, one: Json, claim: str | None) -> bool:
         if (listed := layouts.lasting_fields(title)) and not one["metadata"].get("deletionTimestamp"):
             parts = manifests.parts(one, place.is_first)
             parts = {path: value for path, value in parts.items() if re.fullmatch(listed, path)}
-            place.add("definition", f"of {title}", place=KUBERNETES, parts=parts, isExtra=True)
+            item = place.add("definition", f"of {title}", place=KUBERNETES, parts=parts, isExtra=True)
+            if place.is_for_change:
+                fields = manifests.fields(one["kind"], "", one)
+                plain_values.add(item, plain_values.of_fields({path: fields[path] for path in fields if path in parts}))
             return True
     return False
 

@@ -1,6 +1,6 @@
 # The cases that ReplayTests.swift judges again. `make recordings` runs each in a lab, and saves it beside this file.
 #
-#   lab        a folder of Tests/verdicts
+#   lab        a folder of Tests/verdicts; a case without one was recorded by hand
 #   drill      its first case runs, unless `case` names another
 #   change     instead of a drill, an entry of Tests/verdicts/office_changes.py that is applied
 #   runbook    followed in place of the lab's own

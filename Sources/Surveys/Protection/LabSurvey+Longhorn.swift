@@ -1,0 +1,23 @@
+import Basics
+
+extension LabSurvey {
+    /// The items of Longhorn's Volume objects, by their claims, such as `tools/data-vault-0`.
+    package var longhornVolumes: [String: Item] {
+        let prefix = "of Volume.longhorn.io of claim "
+        let volumes = items(.definition).filter { $0.name.hasPrefix(prefix) }
+        return Dictionary(volumes.map { (String($0.name.dropFirst(prefix.count)), $0) }) { first, _ in first }
+    }
+
+    /// One sentence for each volume of Longhorn that is set to fewer replicas than in an earlier survey of a change.
+    package func warningsOfFewerReplicas(than earlier: LabSurvey) -> [String] {
+        func replicas(_ volume: Item?) -> Int? {
+            volume?.plainValues?["spec.numberOfReplicas"].flatMap { Int($0) }
+        }
+        let old = earlier.longhornVolumes
+        return longhornVolumes.sorted { $0.key < $1.key }.compactMap { claim, volume in
+            guard let was = replicas(old[claim]), let now = replicas(volume), now < was else { return nil }
+            return "The volume of claim \(claim) now has \(now.counting("replica")) instead of \(was). "
+                + "Its data is lost if \(now == 1 ? "that disk fails" : "\(now) disks fail")."
+        }
+    }
+}
