@@ -92,8 +92,8 @@ slices: build ## run all other tests, with container machines and real servers; 
 	@Scripts/pytest --resume=.build/slices.jsonl
 	@rm .build/slices.jsonl
 
-recordings: build ## run the cases that Tests/Judges replays, and save them again; FILTER chooses by name
-	@Scripts/pytest Tests/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')
+recordings: build ## run the cases that Tests/Swift/Judges replays, and save them again; FILTER chooses by name
+	@Scripts/pytest Tests/Labs/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')
 
 drill: build ## set up, build, run the drills, and print their verdicts
 	@Scripts/drill.sh
@@ -108,7 +108,7 @@ controls: build ## run the drills that must not pass: wrong sections, wrong shar
 	  { echo "controls: error: $(if $(STEP),$(no_step),$(no_control))" >&2; exit 1; }
 
 soak: build ## run the drills RUNS times (20), and require every case to pass; or KILLS=20 to kill them at random moments
-	@FILTER='$(FILTER)' Scripts/soak.sh $(if $(KILLS),kills $(KILLS),runs $(or $(RUNS),20))
+	@FILTER='$(FILTER)' Scripts/dev/soak.sh $(if $(KILLS),kills $(KILLS),runs $(or $(RUNS),20))
 
 gameday: build ## run every drill of every profile (or of PROFILE), print a summary, and write one report; resumes if it was stopped
 	@$(drillctl) gameday $(if $(filter 1,$(NEW)),--new) $(if $(filter 1,$(BAD_NIGHT)),--bad-night) \
@@ -126,17 +126,17 @@ report-check: build ## install Chromium if it is missing, and look at a report i
 	@REPORT_CHECK=1 swift test $(native) --skip-build --disable-xctest --filter '^ReportTests\.BrowserTests'
 
 lint: ## run the linters
-	@Scripts/lint.sh
+	@Scripts/dev/lint.sh
 
 api-check: setup ## compare the public API with each release's, or with those in RELEASES
-	@Scripts/api-check.sh $(RELEASES)
+	@Scripts/dev/api-check.sh $(RELEASES)
 
 fmt: ## format the Swift code
 	@swift format --in-place --parallel --recursive Sources Tests Drills Scripts/mac Package.swift
 
 bench: build ## measure restores, cases and changes; DRILLS='A B' chooses the drills, AGAINST=lab compares, CHANGES=1 only changes
 ifneq ($(filter $(AGAINST),$(file <Scripts/releases.txt)),)
-	@"$$(bash Scripts/python-venv.sh tests Tests/requirements.txt)/bin/python" Scripts/bench-release.py $(AGAINST) $(or $(RUNS),2) '$(FILTER)'
+	@"$$(bash Scripts/dev/python-venv.sh tests Tests/Support/requirements.txt)/bin/python" Scripts/dev/bench-release.py $(AGAINST) $(or $(RUNS),2) '$(FILTER)'
 else
 	@$(drillctl) bench $(addprefix --drill ,$(DRILLS)) $(addprefix --against ,$(AGAINST)) \
 	  $(if $(filter 1,$(CHANGES)),--changes)
@@ -170,10 +170,10 @@ dist: programs ## make a tarball and a Debian package in dist/
 
 tutorial: dist ## unpack that package into an empty folder, and follow docs/tutorial.md with it
 	@root=$$(mktemp -d) && trap 'rm -rf "$$root"' EXIT && \
-	  dpkg-deb --extract $(package) "$$root" && Scripts/test-tutorial.py "$$root/usr"
+	  dpkg-deb --extract $(package) "$$root" && Scripts/dev/test-tutorial.py "$$root/usr"
 
 debian13: dist ## install that package in a new Debian 13 root, and follow the tutorial with Debian 13 machines
-	@Scripts/test-debian13.sh $(package) $(tarball)
+	@Scripts/dev/test-debian13.sh $(package) $(tarball)
 
 clean: ## remove what was built; evidence and the lab's cache stay (docs/install.md)
 	@swift package clean

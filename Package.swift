@@ -43,30 +43,38 @@ let argumentParser = Target.Dependency.product(name: "ArgumentParser", package: 
 let selfContained = SwiftSetting.unsafeFlags(["-static-stdlib"], .when(platforms: [.linux]))
 let selfContainedLink = LinkerSetting.unsafeFlags(["-static-stdlib"], .when(platforms: [.linux]))
 
-/// A library target that imports only the modules named.
+/// A library target in its layer, with exactly the modules that it imports. `make lint` checks both.
 ///
 /// Its files are embedded in the program itself, which is copied about without a folder of resources beside it. Embed only
 /// small files in this way, because each kilobyte costs the compiler a quarter of a second.
-func module(_ name: String, _ dependencies: [Target.Dependency], embedding files: [String] = []) -> Target {
+func module(_ name: String, in layer: String, _ imports: [Target.Dependency], embedding files: [String] = [])
+    -> Target
+{
     .target(
-        name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) },
+        name: name, dependencies: imports, path: "Sources/\(layer)/\(name)",
+        resources: files.map { .embedInCode($0) },
         swiftSettings: strict)
 }
 
-/// The tests of one module, in its folder under `Tests/`.
-func tests(_ module: String, _ dependencies: [Target.Dependency] = []) -> Target {
+func program(_ name: String, _ imports: [Target.Dependency]) -> Target {
+    .executableTarget(
+        name: name, dependencies: imports, path: "Sources/Programs/\(name)", swiftSettings: strict)
+}
+
+/// A C library of the host.
+func library(_ name: String, pkgConfig: String, apt: [String], brew: String) -> Target {
+    .systemLibrary(
+        name: name, path: "Sources/Support/\(name)", pkgConfig: pkgConfig,
+        providers: [.apt(apt), .brew([brew])])
+}
+
+/// The tests of one module.
+func tests(_ module: String, _ imports: [Target.Dependency] = [], exclude: [String] = []) -> Target {
     .testTarget(
-        name: module + "Tests",
-        dependencies: [.target(name: module)] + dependencies,
-        path: "Tests/" + module,
-        swiftSettings: strict)
+        name: module + "Tests", dependencies: [.target(name: module)] + imports,
+        path: "Tests/Swift/" + module,
+        exclude: exclude, swiftSettings: strict)
 }
-
-/// What the engine is made of, and all that is built on it imports.
-let engineParts: [Target.Dependency] = [
-    "Runbooks", "Evidence", "Ledger", "Boundary", "Machines", "Operator", "StrictYAML", "DrillManifest",
-    "Surveys", "Questions", "Judges",
-]
 
 let package = Package(
     name: "recovery-drills",
@@ -87,165 +95,238 @@ let package = Package(
         .package(url: "https://github.com/hummingbird-project/swift-mustache", .upToNextMinor(from: "2.1.1")),
     ],
     targets: [
-        .systemLibrary(
-            name: "CCurl", pkgConfig: "libcurl",
-            providers: [.apt(["libcurl4-openssl-dev"]), .brew(["curl"])]),
-        .systemLibrary(
-            name: "CCMark", pkgConfig: "libcmark-gfm",
-            providers: [
-                .apt(["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"]), .brew(["cmark-gfm"]),
-            ]),
-        .systemLibrary(
-            name: "CPQ", pkgConfig: "libpq", providers: [.apt(["libpq-dev"]), .brew(["libpq"])]),
-        .systemLibrary(
-            name: "CCrypto", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"]), .brew(["openssl"])]),
+        library("CCurl", pkgConfig: "libcurl", apt: ["libcurl4-openssl-dev"], brew: "curl"),
+        library(
+            "CCMark", pkgConfig: "libcmark-gfm", apt: ["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"],
+            brew: "cmark-gfm"),
+        library("CPQ", pkgConfig: "libpq", apt: ["libpq-dev"], brew: "libpq"),
+        library("CCrypto", pkgConfig: "libcrypto", apt: ["libssl-dev"], brew: "openssl"),
         .plugin(
-            name: "EmbedPython", capability: .buildTool(), path: "Sources/EmbedPython", exclude: ["embed.sh"]),
+            name: "EmbedPython", capability: .buildTool(), path: "Sources/Support/EmbedPython",
+            exclude: ["embed.sh"]),
+        module("Basics", in: "Support", ["CCrypto"]),
+        module("StrictYAML", in: "Support", [yams]),
         .target(
             name: "EmbeddedPython", path: "Sources/Python", exclude: ["gitops"], swiftSettings: strict,
             plugins: ["EmbedPython"]),
-        module("Basics", ["CCrypto"]),
-        module("StrictYAML", [yams]),
+
         module(
-            "Runbooks", ["Basics", "CCMark", "StrictYAML"],
+            "Runbooks", in: "Formats", ["Basics", "CCMark", "StrictYAML"],
             embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
-        module("Ledger", []),
-        module("Surveys", ["Basics", "EmbeddedPython"]),
-        module("Questions", ["Basics", "EmbeddedPython", "Surveys"]),
-        module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),
-        module("Judges", ["Evidence", "Ledger", "Questions", "Runbooks", "Surveys"]),
-        module("Gate", ["Runbooks", "Evidence", "StrictYAML", "DrillManifest", argumentParser]),
+        module("DrillManifest", in: "Formats", ["Basics", "Runbooks", "StrictYAML"]),
+        module("Ledger", in: "Formats", []),
+        module("Evidence", in: "Formats", ["Basics", "CCrypto", "Ledger", "StrictYAML"]),
+
+        module("Surveys", in: "Judging", ["Basics", "EmbeddedPython"]),
+        module("Questions", in: "Judging", ["Basics", "EmbeddedPython", "Surveys"]),
         module(
-            "Report", ["Evidence", "Ledger", mustache],
+            "Judges", in: "Judging",
+            ["Basics", "DrillManifest", "Evidence", "Ledger", "Questions", "Runbooks", "Surveys"]),
+        module(
+            "DNSRules", in: "Judging",
+            ["Basics", "CCrypto", "DrillManifest", "Evidence", "Judges", "StrictYAML", "Surveys"]),
+        module(
+            "Gate", in: "Judging",
+            ["Basics", "DrillManifest", "Evidence", "Runbooks", "StrictYAML", argumentParser]),
+        module(
+            "Report", in: "Judging", ["Evidence", "Ledger", mustache],
             embedding: ["page", "run", "case", "timeline", "transcript", "trend"].map {
                 "Templates/\($0).mustache"
             } + ["Templates/style.css"]),
-        module("Boundary", ["Basics", "CCurl", "EmbeddedPython", subprocess, system]),
-        module("Machines", ["Boundary", "CCrypto", subprocess]),
+
+        module("Boundary", in: "Sandbox", ["Basics", "CCurl", "EmbeddedPython", subprocess, system]),
+        module("Machines", in: "Sandbox", ["Basics", "Boundary", "CCrypto", subprocess]),
         module(
-            "ContainerProvider", ["Boundary", "EmbeddedPython", "Machines"],
+            "ContainerProvider", in: "Sandbox", ["Boundary", "EmbeddedPython", "Machines"],
             embedding: ["image", "customize", "layer", "mirror", "packages", "user", "server", "offers"].map {
                 "Scripts/\($0).sh"
             }),
         module(
-            "QEMUProvider", ["Boundary", "EmbeddedPython", "Machines", "ContainerProvider"],
+            "QEMUProvider", in: "Sandbox", ["Boundary", "ContainerProvider", "EmbeddedPython", "Machines"],
             embedding: ["Scripts/kernel.sh", "Scripts/pack.sh"]),
         module(
-            "Operator", ["Runbooks", "Boundary", "StrictYAML", subprocess, system], embedding: ["driver.sh"]),
-        module("DrillManifest", ["Basics", "Runbooks", "StrictYAML"]),
+            "Operator", in: "Sandbox", ["Basics", "Boundary", "Runbooks", "StrictYAML", subprocess, system],
+            embedding: ["driver.sh"]),
+        .executableTarget(
+            name: "ledger-client", dependencies: ["CCurl", "CPQ", "Ledger"],
+            path: "Sources/Sandbox/ledger-client", swiftSettings: strict + [selfContained],
+            linkerSettings: [selfContainedLink]),
+        // Starts whatever runs inside a sandbox.
+        .executableTarget(name: "keyless", path: "Sources/Sandbox/keyless"),
+
         module(
-            "LabTools", ["Boundary", "DrillManifest", "EmbeddedPython", "Machines", "StrictYAML", subprocess]),
-        module("DrillEngine", engineParts + [subprocess]),
+            "DrillEngine", in: "Engine",
+            [
+                "Basics", "Boundary", "DrillManifest", "Evidence", "Judges", "Ledger", "Machines", "Operator",
+                "Questions", "Runbooks", "StrictYAML", "Surveys",
+            ]),
+
         module(
-            "LabInfrastructure",
-            engineParts + ["DrillEngine", "EmbeddedPython", "LabTools", subprocess, yams],
+            "LabTools", in: "Labs",
+            ["Boundary", "DrillManifest", "EmbeddedPython", "Machines", "StrictYAML", subprocess]),
+        module(
+            "LabInfrastructure", in: "Labs",
+            [
+                "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
+                "LabTools", "Machines", "Runbooks", "StrictYAML", yams,
+            ],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
                 "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh", "Operator/introduce.sh",
             ]),
-        module("LabComponents", engineParts + ["DrillEngine", "EmbeddedPython", "LabInfrastructure"]),
         module(
-            "ManifestRuntime",
-            engineParts + [
-                "DrillEngine", "LabTools", "LabInfrastructure", "LabComponents", "ContainerProvider",
-                "CCrypto", "EmbeddedPython",
-            ],
-            embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"]),
-        module("DrillComponents", ["LabInfrastructure", "LabComponents", "ManifestRuntime"]),
-        module("JobWatching", engineParts + ["DrillEngine", "EmbeddedPython", "DrillComponents"]),
-        module(
-            "ProjectSetup",
-            engineParts + ["DrillEngine", "EmbeddedPython", "DrillComponents", "JobWatching", yams]),
-        module("HostDoctor", ["DrillEngine", "DrillComponents", "ContainerProvider"]),
-        module("DrillRunner", engineParts + ["DrillEngine", "DrillComponents"]),
-        module(
-            "LiveLab", engineParts + ["DrillEngine", "DrillComponents", "DrillRunner", subprocess, system]),
-        module("GameDay", ["Runbooks", "Evidence", "Report", "Machines", "DrillEngine"]),
-        module(
-            "DrillKit",
-            engineParts + [
-                "DrillEngine", "DrillComponents", "HostDoctor", "JobWatching", "ContainerProvider",
-                "QEMUProvider",
-                subprocess,
+            "LabComponents", in: "Labs",
+            [
+                "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
+                "LabInfrastructure", "Ledger", "Machines", "Operator", "Runbooks", "StrictYAML",
             ]),
-        module("DrillTesting", ["DrillKit", "DrillRunner", "Evidence"]),
-        .executableTarget(
-            name: "ledger-client", dependencies: ["Ledger", "CCurl", "CPQ"],
-            swiftSettings: strict + [selfContained], linkerSettings: [selfContainedLink]),
-        // Starts whatever runs inside a sandbox.
-        .executableTarget(name: "keyless"),
-        .executableTarget(
-            name: "prefetch", dependencies: ["LabTools", "ContainerProvider"], swiftSettings: strict),
-        .executableTarget(
-            name: "prebuild", dependencies: ["DrillKit", "DrillRunner", "keyless"], swiftSettings: strict),
-        .executableTarget(name: "drill-gate", dependencies: ["Gate", argumentParser], swiftSettings: strict),
-        .executableTarget(
-            name: "drillctl",
-            dependencies: [
-                "Runbooks", "Evidence", "Gate", "Ledger", "Report", "Boundary", "Machines", "Operator",
-                "DrillKit", "DrillComponents", "GameDay", "JobWatching", "ProjectSetup", "keyless",
-                argumentParser,
-                "DrillRunner", "LiveLab", "ContainerProvider", subprocess, system,
-            ],
-            swiftSettings: strict),
+        module(
+            "ManifestRuntime", in: "Labs",
+            [
+                "Basics", "Boundary", "DNSRules", "DrillEngine", "DrillManifest", "EmbeddedPython",
+                "Evidence", "Judges", "LabComponents", "LabInfrastructure", "LabTools", "Ledger", "Machines",
+                "Operator", "Questions", "Runbooks", "StrictYAML", "Surveys",
+            ], embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"]),
+        // It has no code, and keeps a released import working.
+        module("DrillComponents", in: "Labs", ["LabComponents", "LabInfrastructure", "ManifestRuntime"]),
+        module(
+            "JobWatching", in: "Labs",
+            [
+                "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
+                "LabComponents", "LabInfrastructure", "Ledger", "Machines", "ManifestRuntime", "Runbooks",
+                "StrictYAML", "Surveys",
+            ]),
+        module(
+            "HostDoctor", in: "Labs",
+            ["Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Machines", "ManifestRuntime"]),
+        module(
+            "DrillKit", in: "Labs",
+            [
+                "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Evidence", "HostDoctor",
+                "JobWatching", "LabInfrastructure", "Ledger", "Machines", "ManifestRuntime", "Operator",
+                "QEMUProvider", "Runbooks", "StrictYAML",
+            ]),
+
+        module(
+            "Apply", in: "Features",
+            [
+                "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "EmbeddedPython",
+                "Evidence", "JobWatching", "Judges", "LabComponents", "LabInfrastructure", "LabTools",
+                "Ledger", "Machines", "ManifestRuntime", "Runbooks", "StrictYAML", "Surveys",
+            ]),
+        module(
+            "DrillRunner", in: "Features",
+            ["Apply", "Basics", "DrillEngine", "DrillManifest", "Evidence", "LabInfrastructure", "Machines"]),
+        module(
+            "ProjectSetup", in: "Features",
+            [
+                "Basics", "Boundary", "DrillEngine", "DrillKit", "DrillManifest", "DrillTesting",
+                "EmbeddedPython", "Evidence", "JobWatching", "LabComponents", "LabInfrastructure", "Ledger",
+                "Machines", "ManifestRuntime", "Runbooks", "StrictYAML", "Surveys",
+            ]),
+        module(
+            "Watch", in: "Features",
+            [
+                "Boundary", "DrillEngine", "DrillManifest", "DrillRunner", "Evidence", "LabComponents",
+                "LabInfrastructure", "Machines", "ManifestRuntime", "Runbooks",
+            ]),
+        module(
+            "Forward", in: "Features",
+            ["Boundary", "DrillEngine", "DrillManifest", "Machines", "ManifestRuntime", subprocess, system]),
+        module(
+            "GameDay", in: "Features",
+            ["DrillEngine", "DrillManifest", "Evidence", "Machines", "Report", "Runbooks"]),
+
+        module("DrillTesting", in: "Programs", ["Apply", "DrillKit", "DrillRunner", "Evidence", "Machines"]),
+        program("prefetch", ["ContainerProvider", "DrillManifest", "LabTools", "Machines"]),
+        program("prebuild", ["DrillKit", "DrillRunner", "keyless"]),
+        program("drill-gate", ["Gate", argumentParser]),
+        program(
+            "drillctl",
+            [
+                "Apply", "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillKit", "DrillRunner",
+                "Evidence", "Forward", "GameDay", "Gate", "Judges", "LabInfrastructure", "Ledger", "Machines",
+                "ManifestRuntime", "Operator", "ProjectSetup", "Report", "Runbooks", "StrictYAML", "Watch",
+                "keyless", subprocess, system, argumentParser,
+            ]),
+
         .testTarget(
-            name: "Drills", dependencies: ["DrillKit", "DrillTesting"], path: "Drills",
-            swiftSettings: strict),
+            name: "Drills", dependencies: ["DrillKit", "DrillTesting"], path: "Drills", swiftSettings: strict),
         // The suites of the first release, which must go on compiling. It is no test target, so they never run.
         .target(
-            name: "ReleasedDrills", dependencies: ["DrillKit", "DrillTesting"], path: "Tests/ReleasedDrills",
-            swiftSettings: strict),
+            name: "ReleasedDrills",
+            dependencies: [
+                "Boundary", "DrillComponents", "DrillKit", "DrillTesting", "Evidence", "Ledger", "Operator",
+            ], path: "Tests/Released/Drills", swiftSettings: strict),
         .testTarget(
-            name: "Controls", dependencies: ["DrillKit", "DrillTesting", "Evidence", "Runbooks"],
-            path: "Tests/Controls", swiftSettings: strict),
-        tests("StrictYAML"),
-        tests("Runbooks", ["StrictYAML"]),
-        tests("Evidence", ["Ledger"]),
-        tests("Ledger"),
-        tests("Questions"),
-        // Lets the tests in Tests/readers ask the product what a reading has lost.
+            name: "Controls",
+            dependencies: [
+                "Boundary", "DrillEngine", "DrillKit", "DrillTesting", "Evidence", "Machines", "Runbooks",
+            ], path: "Tests/Labs/Controls", swiftSettings: strict),
+        // Lets the tests of the readers ask the product what a reading has lost.
         .executableTarget(
-            name: "compare-surveys", dependencies: ["Surveys"], path: "Tests/compare-surveys",
+            name: "compare-surveys", dependencies: ["Surveys"], path: "Tests/Support/compare-surveys",
             swiftSettings: strict),
-        tests("Surveys", ["compare-surveys"]),
-        .testTarget(
-            name: "JudgesTests", dependencies: ["Judges", subprocess, yams], path: "Tests/Judges",
-            exclude: ["Golden", "Recordings"],
-            swiftSettings: strict),
-        .testTarget(
-            name: "ReportTests", dependencies: ["Report", "Evidence", "Ledger", subprocess, system],
-            path: "Tests/Report", exclude: ["Fixtures"], swiftSettings: strict),
-        .testTarget(
-            name: "LedgerClientTests", dependencies: ["Ledger", "Boundary"],
-            path: "Tests/ledger-client", exclude: ["stores.py", "gits.py", "database.py"],
-            swiftSettings: strict),
-        .testTarget(
-            name: "GateTests", dependencies: ["Gate", "Evidence", "Ledger", "Runbooks"], path: "Tests/Gate",
-            exclude: ["Corpus", "Law"], swiftSettings: strict),
         // Makes the hostile suite's attempts inside an arena, where a stand-in for prod can be reached.
         .executableTarget(
-            name: "wall-trial", dependencies: ["Boundary", "Operator", "Runbooks"], path: "Tests/wall-trial",
-            swiftSettings: strict),
-        .testTarget(
-            name: "BoundaryTests", dependencies: ["Boundary", "wall-trial", "Runbooks", subprocess],
-            path: "Tests/Boundary", exclude: ["Traces", "Hostile/COUPLINGS.md"], swiftSettings: strict),
-        tests("Machines", ["Boundary", "ContainerProvider", subprocess]),
+            name: "wall-trial", dependencies: ["Boundary", "Operator", "Runbooks"],
+            path: "Tests/Support/wall-trial", swiftSettings: strict),
+        tests("StrictYAML"),
+        tests("Runbooks", ["Basics", "StrictYAML"]),
+        tests("Ledger"),
+        tests("Evidence", ["Ledger", "StrictYAML"]),
+        tests("Surveys", ["compare-surveys"]),
+        tests("Questions", ["Surveys"]),
+        tests(
+            "Judges", ["Basics", "Evidence", "Ledger", "Questions", "Runbooks", "Surveys", subprocess, yams],
+            exclude: ["Golden", "Recordings"]),
+        tests("DNSRules", ["Evidence"]),
+        tests("Gate", ["DrillManifest", "Evidence", "Runbooks", "StrictYAML"], exclude: ["Corpus", "Law"]),
+        tests("Report", ["Evidence", subprocess, system], exclude: ["Fixtures"]),
+        tests("Boundary", ["Runbooks", "wall-trial"], exclude: ["Traces", "Hostile/COUPLINGS.md"]),
+        tests("Machines", ["Boundary", "ContainerProvider"]),
         tests("ContainerProvider", ["Boundary", "Machines", "QEMUProvider"]),
         tests("QEMUProvider", ["Boundary", "Machines"]),
-        tests("Operator", ["Runbooks", "Boundary", "StrictYAML"]),
-        tests("GameDay", ["DrillKit", "Evidence", "Runbooks", "Machines"]),
+        tests("Operator", ["Boundary", "Runbooks", "StrictYAML"]),
         .testTarget(
-            name: "drillctlTests",
-            dependencies: [
-                "drillctl", "drill-gate", "Evidence", "Ledger", "Runbooks", "Boundary", "DrillKit",
-                "DrillComponents", "DrillRunner", "LiveLab", subprocess, system,
-            ],
-            path: "Tests/drillctl",
-            exclude: ["Golden"], swiftSettings: strict),
-        tests("DrillEngine", engineParts + ["QEMUProvider"]),
-        tests("DrillComponents", engineParts + ["DrillEngine", "ContainerProvider"]),
-        tests("ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", "Gate", "JobWatching"]),
-        tests("DrillKit", ["Runbooks", "Evidence", "Ledger", "Operator", "Machines", "Boundary"]),
+            name: "LedgerClientTests", dependencies: ["Boundary", "Ledger"],
+            path: "Tests/Swift/ledger-client", exclude: ["stores.py", "gits.py", "database.py"],
+            swiftSettings: strict),
+        tests(
+            "DrillEngine",
+            [
+                "Boundary", "DrillManifest", "Evidence", "Judges", "Ledger", "Machines", "Operator",
+                "Questions", "Runbooks", "Surveys",
+            ]),
+        tests(
+            "ManifestRuntime",
+            [
+                "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillEngine", "DrillManifest",
+                "Evidence", "LabComponents", "LabInfrastructure", "LabTools", "Machines", "Runbooks",
+                "StrictYAML",
+            ]),
+        tests("DrillKit", ["Boundary", "DrillEngine", "HostDoctor", "Judges", "Ledger"]),
+        tests(
+            "Apply",
+            [
+                "Basics", "ContainerProvider", "DrillEngine", "DrillManifest", "Evidence", "Judges",
+                "ManifestRuntime", "ProjectSetup", "Surveys",
+            ]),
+        tests(
+            "ProjectSetup",
+            [
+                "Boundary", "DrillEngine", "DrillManifest", "Evidence", "Gate", "JobWatching",
+                "LabComponents", "LabInfrastructure", "Machines", "ManifestRuntime", "Runbooks", "StrictYAML",
+                "Surveys",
+            ]),
+        tests("GameDay", ["DrillKit", "Evidence", "Machines", "Report", "Runbooks"]),
+        tests(
+            "drillctl",
+            [
+                "Boundary", "DrillEngine", "DrillKit", "Evidence", "Ledger", "Machines", "ManifestRuntime",
+                "QEMUProvider", "Runbooks", "StrictYAML", "Watch", "drill-gate", subprocess, system,
+                argumentParser,
+            ], exclude: ["Golden"]),
     ],
     swiftLanguageModes: [.v6]
 )
@@ -264,6 +345,8 @@ let package = Package(
 // SwiftPM links all tests into one program, so some can only be built without the others if those are not there.
 // DRILLS_ONLY is 1 for the drills, 0 for all, or the name of a module for its tests. Who names a profile means the drills.
 if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_PROFILE"].map({ _ in "1" }) {
+    // These tests had another name in 1.7.
+    let only = only == "DrillComponents" ? "ManifestRuntime" : only
     if only == "1" {
         package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
     } else if package.targets.contains(where: { $0.name == only + "Tests" }) {

@@ -54,7 +54,7 @@ await() {
 }
 
 # Swift may not compile a file again that sees a changed type only through another module, and that file's code then crashes.
-if built=$(.build/debug/drillctl --version 2>/dev/null) && ! grep -qF "\"$built\"" Sources/Evidence/PackageVersion.swift; then
+if built=$(.build/debug/drillctl --version 2>/dev/null) && ! grep -qF "\"$built\"" Sources/Formats/Evidence/PackageVersion.swift; then
     echo "build: removing the build of version $built" >&2
     swift package --build-system native clean
 fi

@@ -15,13 +15,13 @@ export SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=${SWT_EXPERIMENTAL_MAXIMUM
 
 slow=''
 if [ $# = 0 ]; then
-    slow=$(awk '/^[a-z]/ { print $2 }' Tests/swift/slow.txt | paste -sd '|') || exit 2
+    slow=$(awk '/^[a-z]/ { print $2 }' Tests/Labs/slow-suites/slow.txt | paste -sd '|') || exit 2
     set -- --skip "^(?:$slow)"
 fi
 
 echo "test: the full output goes to $log"
 # `swift test` holds its output back when that is no terminal, so progress comes from its stream of events.
-Scripts/test-output.py progress "$events" <"$scratch/events" &
+Scripts/dev/test-output.py progress "$events" <"$scratch/events" &
 progress=$!
 # Held open here, so that the reader also sees an end if `swift test` fails before it opens the stream.
 exec 3>"$scratch/events"
@@ -33,7 +33,7 @@ wait "$progress" || status=1
 
 # With options only some of the tests may have run.
 if [ "$status" = 0 ] && [ -n "$slow" ]; then
-    Scripts/wall-proof.py "$events" Controls "$slow" || status=1
+    Scripts/dev/wall-proof.py "$events" Controls "$slow" || status=1
 fi
-Scripts/test-output.py summary "$log" || status=1
+Scripts/dev/test-output.py summary "$log" || status=1
 exit "$status"

@@ -2,7 +2,7 @@ from contextlib import closing
 
 import pytest
 
-from Tests.isolation import Isolation
+from Tests.Support.isolation import Isolation
 
 
 @pytest.fixture

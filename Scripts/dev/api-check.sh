@@ -1,17 +1,18 @@
 #!/bin/bash
 # api-check.sh [RELEASE...]: fails if a public declaration of a release is gone or has changed; by default, of any release.
 # api-allowed/RELEASE.txt lists what has moved to another module or has a new name since then. A program still reaches it by
-# its old name and import, which the comparison cannot see. Tests/ReleasedDrills uses what has moved through those imports.
+# its old name and import, which the comparison cannot see. Tests/Released/Drills uses what has moved through those imports.
 set -euo pipefail
 
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 mapfile -t releases < <(cut -d ' ' -f 1 Scripts/releases.txt)
 [ $# -gt 0 ] || set -- "${releases[@]}"
 
 # public_modules RELEASE: prints its libraries that have public declarations. Programs have names in lower case.
-# Three modules had some in early releases, although no user's package could import them.
+# Three modules had some in early releases, although no user's package could import them. Up to 1.7 there were no layers.
 public_modules() {
-    git grep -lP '^\s*(@\S+ )*public (?!import )' "$1" -- 'Sources/[A-Z]*.swift' | cut -d / -f 2 | sort -u |
+    git grep -lP '^\s*(@\S+ )*public (?!import )' "$1" -- 'Sources/*.swift' |
+        sed -E 's,/(Support|Formats|Judging|Sandbox|Engine|Labs|Features|Programs)/,/,' | cut -d / -f 2 | grep '^[A-Z]' | sort -u |
         grep -vxE 'GameDay|Gate|Report'
 }
 
@@ -46,6 +47,6 @@ for release in "$@"; do
         jq 'del(.. | select(.isInternal? == true))' "$file" >"$file.new"
         mv "$file.new" "$file"
     done
-    compare "${arguments[@]}" --breakage-allowlist-path "Scripts/api-allowed/$release.txt" || status=1
+    compare "${arguments[@]}" --breakage-allowlist-path "Scripts/dev/api-allowed/$release.txt" || status=1
 done
 exit $status

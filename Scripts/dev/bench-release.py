@@ -18,7 +18,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
-TOP = Path(__file__).resolve().parents[1]
+TOP = Path(__file__).resolve().parents[2]
 # Each commit appends a text to a file: two migrations, a setting of nginx, and a new release of the app.
 COMMITS = [
     ("migrations/002.sql", "create index on invoices (customer); -- {}\n"),
@@ -101,8 +101,8 @@ def everyday_charts(commit: str) -> list[float]:
     """Each change alone, after an `apply` that has put all that concerns the base into the cache."""
     program, seconds = program_of(commit), []
     for name in [CHARTS[-1], *CHARTS]:
-        helper = [str(TOP / "Tests/verdicts/charts_project.py"), name]
-        folder = run([sys.executable, "-B", *helper], TOP, PYTHONPATH=str(TOP / "Tests/gitops")).strip()
+        helper = [str(TOP / "Tests/Labs/verdicts/charts_project.py"), name]
+        folder = run([sys.executable, "-B", *helper], TOP, PYTHONPATH=str(TOP / "Tests/Labs/gitops")).strip()
         seconds.append(seconds_of([program, "apply"], Path(folder), CI="true"))
     return seconds[1:]
 
@@ -111,7 +111,7 @@ def three_commits(commit: str) -> list[float]:
     """As in a real history, they follow an earlier commit, and find in the cache what that one has left."""
     program, seconds = program_of(commit), []
     with tempfile.TemporaryDirectory() as folder:
-        project = Path(shutil.copytree(TOP / "Tests/verdicts/office", f"{folder}/office"))
+        project = Path(shutil.copytree(TOP / "Tests/Labs/verdicts/office", f"{folder}/office"))
         with open(project / "site.yml", "a") as play:
             play.write(f"# {uuid.uuid4()}\n")
         run([*GIT, "init", "--quiet"], project)

@@ -23,7 +23,7 @@ def undescribed(node: object) -> Iterator[str]:
         yield from undescribed(child)
 
 
-schema = json.loads((Path(__file__).resolve().parent.parent / "docs/profile.schema.json").read_text())
+schema = json.loads((Path(__file__).resolve().parents[2] / "docs/profile.schema.json").read_text())
 jsonschema.Draft7Validator.check_schema(schema)
 errors = [
     f"{file}: {error.json_path}: {error.message}"

@@ -3,8 +3,8 @@
 # the files that are exempt from both.
 set -euo pipefail
 
-cd "$(dirname "$0")/.."
-venv=$(bash Scripts/python-venv.sh python-lint Scripts/lint-requirements.txt)
+cd "$(dirname "$0")/../.."
+venv=$(bash Scripts/dev/python-venv.sh python-lint Scripts/dev/lint-requirements.txt)
 export RUFF_NO_CACHE=true
 status=0
 

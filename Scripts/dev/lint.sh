@@ -2,7 +2,7 @@
 # lint.sh: checks formats, scripts, units and plays without running them, and names tools that are not installed.
 set -euo pipefail
 
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 status=0
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
@@ -11,7 +11,9 @@ have() { command -v "$1" >/dev/null || { say "$1 is not installed; its check is 
 
 say "swift format"
 swift format lint --strict --parallel --recursive Sources Tests Drills Scripts/mac Package.swift || status=1
-Scripts/tuple-assignments.py Sources || status=1
+Scripts/dev/tuple-assignments.py Sources || status=1
+say "the layers"
+DRILLS_ONLY=0 Scripts/dev/check-layers.py || status=1
 
 # Scripts are recognized by their first line, because the tools that the runbook names do not end in `.sh`.
 scripts=()
@@ -55,12 +57,12 @@ if [ -f "$inventory" ] && have ansible-playbook; then
 fi
 if /usr/bin/python3 -c 'import jsonschema, yaml' 2>/dev/null; then
     say "the manifests against their JSON Schema"
-    git ls-files -z '*/profile.yml' | xargs -0 Scripts/check-schema.py || status=1
+    git ls-files -z '*/profile.yml' | xargs -0 Scripts/dev/check-schema.py || status=1
 else
     say "python3-jsonschema is not installed; its check is skipped"
 fi
 say "the version"
-Scripts/version-check.sh || status=1
+Scripts/dev/version-check.sh || status=1
 say "ruff and mypy"
-Scripts/lint-python.sh || status=1
+Scripts/dev/lint-python.sh || status=1
 exit $status

@@ -14,7 +14,7 @@ enter() {
     mount --rbind /sys sys
     mount --rbind /dev dev
     pivot_root . mnt
-    exec /bin/bash -ec 'umount --lazy /mnt; exec /bin/bash /test/Scripts/test-debian13.sh --inside'
+    exec /bin/bash -ec 'umount --lazy /mnt; exec /bin/bash /test/Scripts/dev/test-debian13.sh --inside'
 }
 
 inside() {
@@ -31,7 +31,7 @@ inside() {
     update-ca-certificates >/dev/null
     drillctl doctor --profile cluster
     say "the tutorial"
-    /test/Scripts/test-tutorial.py /usr --debian trixie
+    /test/Scripts/dev/test-tutorial.py /usr --debian trixie
     releases=$(sed -n 's/^VERSION_CODENAME=//p' ~/.cache/recovery-drills/image/*/root.tree/usr/lib/os-release | sort -u)
     [ "$releases" = trixie ] || die "the machines were not Debian 13, but: $releases"
     drillctl doctor --profile cluster | grep 'one was booted'
@@ -56,8 +56,8 @@ install -D --mode=644 "$1" "$root/test/drills.deb"
 install -D --mode=644 "$2" "$root/test/drills.tar.gz"
 # Downloads pass the same proxy as the host's, so authorities that its administrator has added are trusted there too.
 cp --recursive --dereference --parents /usr/local/share/ca-certificates "$root"
-cd "$(dirname "$0")/.."
-cp --parents Scripts/test-debian13.sh Scripts/test-tutorial.py docs/tutorial.md "$root/test"
+cd "$(dirname "$0")/../.."
+cp --parents Scripts/dev/test-debian13.sh Scripts/dev/test-tutorial.py docs/tutorial.md "$root/test"
 mapfile -t proxies < <(env | grep -E '^(https?|no)_proxy=')
 env --ignore-environment HOME=/root PATH=/usr/sbin:/usr/bin LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "${proxies[@]}" \
-    unshare --mount --pid --fork --kill-child Scripts/test-debian13.sh --enter "$root"
+    unshare --mount --pid --fork --kill-child Scripts/dev/test-debian13.sh --enter "$root"

@@ -3,7 +3,7 @@
 # The package must be built already. DRILLCTL names another program to test.
 set -euo pipefail
 
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 drillctl=${DRILLCTL:-$(swift build --build-system native --show-bin-path)/drillctl}
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT

@@ -4,9 +4,9 @@
 # Each line of releases.txt has a release's commit, its version, and git's id of its Sources. So no history is needed.
 set -euo pipefail
 
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 read -r commit released sources < <(tail -n 1 Scripts/releases.txt)
-file=Sources/Evidence/PackageVersion.swift
+file=Sources/Formats/Evidence/PackageVersion.swift
 version=$(sed -n 's/.* let number = "\(.*\)"/\1/p' "$file")
 
 if [ "$(git rev-parse HEAD:Sources)" != "$sources" ] && printf '%s\n' "$version" "$released" | sort --version-sort --check=quiet; then

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""wall-proof.py EVENTS [REGEX...]: whether every test that Tests/Boundary/Hostile/COUPLINGS.md names ran and passed in the run
+"""wall-proof.py EVENTS [REGEX...]: whether every test that Tests/Swift/Boundary/Hostile/COUPLINGS.md names ran and passed in the run
 whose event stream EVENTS is (`swift test --event-stream-output-path`); tests that begin with a REGEX are of another run."""
 import json
 import pathlib
 import re
 import sys
 
-page = pathlib.Path(__file__).parent.parent / "Tests/Boundary/Hostile/COUPLINGS.md"
+page = pathlib.Path(__file__).parents[2] / "Tests/Swift/Boundary/Hostile/COUPLINGS.md"
 rows = [line for line in page.read_text().splitlines() if line.startswith("|")]
 named = {name for row in rows for name in re.findall(r"`(\w+\.\w+/\w+\([^`]*\))`", row)}
 others = {name for name in named if any(re.match(pattern, name) for pattern in sys.argv[2:])}

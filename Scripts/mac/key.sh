@@ -6,7 +6,7 @@ key_file=${DRILL_KEY:-${XDG_CONFIG_HOME:-$HOME/.config}/recovery-drills/key}
 # bytes_of FILE OFFSET: prints 32 bytes from the base64 text of a key's file.
 bytes_of() { grep -v '^-' "$1" | tr -d '\n' | openssl base64 -d -A | dd bs=1 skip="$2" count=32 2>/dev/null; }
 
-# pem LABEL DER_PREFIX: prints the bytes of its input in the form of Sources/Evidence/Chain/KeyFile.swift.
+# pem LABEL DER_PREFIX: prints the bytes of its input in the form of Sources/Formats/Evidence/Chain/KeyFile.swift.
 pem() {
     echo "-----BEGIN $1-----"
     { printf %b "$2" && cat; } | openssl base64

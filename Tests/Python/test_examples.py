@@ -4,12 +4,12 @@ import re
 import textwrap
 from pathlib import Path
 
-TESTS = Path(__file__).parent
+TESTS = Path(__file__).parents[1]
 
 
 def test_each_example_is_part_of_the_tested_manifest():
     examples = re.findall(r"(?s)```yaml\n(.*?)```", (TESTS.parent / "docs/other-recoveries.md").read_text())
-    manifest = (TESTS / "verdicts/replicas/drills/sandbox/profile.yml").read_text()
+    manifest = (TESTS / "Labs/verdicts/replicas/drills/sandbox/profile.yml").read_text()
     assert examples and not [one for one in examples if one not in manifest]
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-WRAPPER = Path(__file__).parents[1] / "Sources/Python/components/run_ansible.py"
+WRAPPER = Path(__file__).parents[2] / "Sources/Python/components/run_ansible.py"
 # Git ignores this inventory, so the sandbox does not have it.
 SETTINGS = {
     "production": "/lab/inventory",

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from Tests import resume, slices
+from Tests.Support import resume, slices
 
 #: A test that uses one of these fixtures is slow, also without the marker. It takes about so many seconds.
 SLOW_FIXTURES = {"generate": 10, "machine": 3, "mac": 3, "any_mac": 3, "ansible": 2, "conda": 2, "openbao": 1}
 
-os.environ.setdefault("DRILLCTL", str(Path(__file__).parents[1] / ".build/debug/drillctl"))
+os.environ.setdefault("DRILLCTL", str(Path(__file__).parents[2] / ".build/debug/drillctl"))
 
 
 def pytest_addoption(parser):

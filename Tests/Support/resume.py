@@ -6,7 +6,7 @@ from collections import Counter, defaultdict
 
 import pytest
 
-from Tests import slices
+from Tests.Support import slices
 
 
 class Progress:

@@ -15,7 +15,7 @@ RECENT_COMMITS = 30
 #: The order among equals lasts for so many commits, so that a fix usually meets the test that failed.
 COMMITS_PER_TURN = 20
 #: These tests take no turns. All of them run if what they cover has changed since the last release.
-REQUIRED = ("readers/", "clients/", "swift/*gate", "whole/*the_gate")
+REQUIRED = ("Python/readers/", "Python/questions/", "Labs/slow-suites/*gate", "Labs/whole/*the_gate")
 COVERS = tomllib.loads(Path(__file__).with_name("covers.toml").read_text())
 
 

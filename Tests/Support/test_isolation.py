@@ -2,7 +2,7 @@
 
 import pytest
 
-from Tests.isolation import REPOSITORY, Isolation, NotIsolated
+from Tests.Support.isolation import REPOSITORY, Isolation, NotIsolated
 
 
 @pytest.mark.parametrize(

@@ -5,12 +5,12 @@ import sys
 from fnmatch import fnmatch
 from pathlib import Path
 
-from Tests import slices
-from Tests.slices import Group
+from Tests.Support import slices
+from Tests.Support.slices import Group
 
-GUARD = Group("Tests/guard/test_files.py", 5)
-OTHERS = [Group(f"Tests/verdicts/test_{minutes}.py", minutes) for minutes in (1, 2, 3, 4, 6, 8)]
-SHORT = Group("Tests/mac/test_key.py", 1)
+GUARD = Group("Tests/Python/guard/test_files.py", 5)
+OTHERS = [Group(f"Tests/Labs/verdicts/test_{minutes}.py", minutes) for minutes in (1, 2, 3, 4, 6, 8)]
+SHORT = Group("Tests/Python/mac/test_key.py", 1)
 
 
 def choices(*files):
@@ -26,18 +26,18 @@ def test_a_changed_test_comes_first():
 
 
 def test_a_wide_change_stays_within_the_budget_and_tests_take_turns():
-    runs = choices("Sources/DrillEngine/Case/CaseRun.swift")
+    runs = choices("Sources/Engine/DrillEngine/Case/CaseRun.swift")
     assert max(map(slices.minutes, runs)) == slices.MINUTES
     assert all(any(group in chosen for chosen in runs) for group in [*OTHERS, SHORT])
 
 
 def test_a_change_of_the_readers_or_the_gate_requires_all_their_tests():
-    readers = [Group(f"Tests/readers/test_{name}.py", 6) for name in ("files", "postgres", "vault")]
-    gate = Group("Tests/swift/test_slow_suites.py", 3, ["Tests/swift/test_slow_suites.py::test_the_group[gate]"])
+    readers = [Group(f"Tests/Python/readers/test_{name}.py", 6) for name in ("files", "postgres", "vault")]
+    gate = Group("Tests/Labs/slow-suites/test_slow_suites.py", 3, ["Tests/Labs/slow-suites/test_slow_suites.py::test_the_group[gate]"])
     groups = [*readers, gate, *OTHERS]
     assert slices.required(groups, {"Sources/Python/survey/rows.py"}) == readers
-    assert slices.required(groups, {"Sources/drill-gate/main.swift"}) == [gate]
-    assert slices.required(groups, {"Sources/Report/Page.swift"}) == []
+    assert slices.required(groups, {"Sources/Programs/drill-gate/main.swift"}) == [gate]
+    assert slices.required(groups, {"Sources/Judging/Report/Page.swift"}) == []
 
 
 def test_a_run_continues_with_the_whole_group_in_which_it_stopped(tmp_path):
@@ -53,7 +53,7 @@ def test_second(): exec(os.environ["SECOND"])
     def run(second):
         command = [sys.executable, "-Bm", "pytest", "-c", "pyproject.toml", f"--resume={tmp_path}/passed", tmp_path]
         variables = {"PATH": "/usr/bin", "SECOND": second}
-        done = subprocess.run(command, cwd=Path(__file__).parents[1], env=variables, capture_output=True, text=True)
+        done = subprocess.run(command, cwd=Path(__file__).parents[2], env=variables, capture_output=True, text=True)
         return done.returncode, done.stdout.splitlines()[-1].partition(" in ")[0]
 
     assert run("pytest.exit('stopped')") == (2, "2 passed")
@@ -81,6 +81,6 @@ def test_a_turn_lasts_for_some_commits_and_the_manual_does_not_count(tmp_path, m
 
 
 def test_each_covered_path_exists():
-    files = subprocess.check_output(["git", "ls-files"], cwd=Path(__file__).parents[1], text=True).splitlines()
+    files = subprocess.check_output(["git", "ls-files"], cwd=Path(__file__).parents[2], text=True).splitlines()
     paths = {path for paths in slices.COVERS.values() for path in paths}
     assert [path for path in paths if not any(fnmatch(file, f"{path}*") for file in files)] == []

@@ -1,5 +1,7 @@
+import DrillEngine
 import DrillManifest
-package import Evidence
+import Evidence
+import JobWatching
 import Judges
 import Machines
 import Runbooks
@@ -7,9 +9,9 @@ import Runbooks
 /// Applies a project's change to the lab of its base, while clients write to that lab.
 ///
 /// Although the lab is built from the base, the verdicts are evidence about the files of the changed project.
-package struct ChangeRun: Sendable {
-    private let change: any AppliedChange
-    private let jobs: any ScheduledJobs
+struct ChangeRun: Sendable {
+    private let change: ProfileChange
+    private let jobs: LabJobs
     private let fixture: DrillFixture
     private let study: BaseStudy
     /// A drill's case that restores the lab's data before the change is applied; nil if none was asked for.
@@ -19,7 +21,7 @@ package struct ChangeRun: Sendable {
     /// The steps of a fidelity gate that make the change; nil if the change applies itself.
     private var steps: GateSteps?
     /// Whether a change of some apps gets the reboot and all jobs too, as it does in a bad night.
-    package var leavesNothingOut = false
+    var leavesNothingOut = false
 
     /// Prepares to apply a change, and builds the base's lab unless the cache has it.
     ///
@@ -27,32 +29,32 @@ package struct ChangeRun: Sendable {
     ///   - project: The project with the change.
     ///   - base: The project before the change.
     ///   - restoringCase: A drill's case that restores the lab's data before the change is applied; nil to run none.
-    package init(
-        _ change: some AppliedChange, of project: DrillEnvironment, on base: DrillEnvironment,
-        jobs: any ScheduledJobs, after restoringCase: DrillCase? = nil
+    init(
+        _ change: ProfileChange, of project: DrillEnvironment, on base: DrillEnvironment,
+        after restoringCase: DrillCase? = nil
     ) async throws {
         self.change = change
-        self.jobs = jobs
+        jobs = LabJobs(of: change.before)
         restore = try await Self.restorePhase(for: restoringCase, in: base)
         sections = Self.sectionTitlesByDrill(in: project)
         fixture = try await Self.prepareLab(of: base, toJudge: project)
         let label = CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: project.say)
         let mayReboot = change.rules.skipRestart == nil
-        study = try BaseStudy(of: fixture, jobs: jobs, mayReboot: mayReboot, label: label)
+        study = BaseStudy(of: fixture, jobs: jobs, mayReboot: mayReboot, label: label)
     }
 
     /// Prepares to judge what the steps of a fidelity gate do to the lab of `fixture`.
     init(
-        _ change: any AppliedChange, madeBy steps: GateSteps, on fixture: DrillFixture,
-        jobs: any ScheduledJobs, label: CaseLabel
-    ) throws {
+        _ change: ProfileChange, madeBy steps: GateSteps, on fixture: DrillFixture,
+        label: CaseLabel
+    ) {
         self.change = change
         self.steps = steps
         self.fixture = fixture
-        self.jobs = jobs
+        jobs = LabJobs(of: change.before)
         restore = nil
         sections = [:]
-        study = try BaseStudy(
+        study = BaseStudy(
             of: fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil, label: label)
     }
 
@@ -90,15 +92,14 @@ package struct ChangeRun: Sendable {
     }
 
     /// Whether this host can run `count` more sandboxes of the lab, in addition to those that run now.
-    package func hasRoom(forSandboxes count: Int) async -> Bool {
+    func hasRoom(forSandboxes count: Int) async -> Bool {
         (try? await fixture.builder.hasRoom(for: count, of: fixture.checkpoint)) == true
     }
 
     /// Applies the change, or a variant of it, and writes the verdict.
     ///
     /// - Throws: An error if the base's lab could not be restored.
-    package func verdict(on variant: Verdict.ChangeVariant? = nil, in run: CurrentRun) async throws -> Verdict
-    {
+    func verdict(on variant: Verdict.ChangeVariant? = nil, in run: CurrentRun) async throws -> Verdict {
         let changeCase = ChangeCase(afterDrill: restore?.one.drill, variant: variant)
         let label = CaseLabel(changeCase, base: change.base, say: fixture.subject.say)
         return try await ending(of: variant, labelled: label, in: run).verdict
@@ -123,7 +124,7 @@ package struct ChangeRun: Sendable {
         labelled label: CaseLabel, in run: CurrentRun, of play: @Sendable (CheckRun) async throws -> Void
     ) async throws -> DrillFixture.Ending {
         // If a drill restores the lab's data first, the case has two rounds: that drill, and then the change.
-        let round: CaseLab.Round = restore == nil ? .only : .second
+        let round: CaseContext.Round = restore == nil ? .only : .second
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
             draft.keepsLab = fixture.holdsFailedLabs(of: run)
@@ -140,7 +141,7 @@ package struct ChangeRun: Sendable {
     /// Measures how the base behaves without the change, if that must be done before the change is applied.
     ///
     /// It returns nil if a second sandbox can measure the base while the change is being applied.
-    private func studyBaseFirstIfNeeded() async throws -> UnchangedLab? {
+    private func studyBaseFirstIfNeeded() async throws -> BaseMeasurements? {
         // Measuring the base in parallel saves time, but needs room for two sandboxes. And if the user wants a backup
         // restored before the change (`restore`), the measurements are needed right after that restore.
         let canStudyMeanwhile = await hasRoom(forSandboxes: 2) && restore == nil
@@ -149,12 +150,12 @@ package struct ChangeRun: Sendable {
     }
 
     /// Measures the base in a second sandbox, unless `knownBase` already has the result.
-    private func studyBaseBeside(unlessKnown knownBase: UnchangedLab?) async throws -> UnchangedLab {
+    private func studyBaseBeside(unlessKnown knownBase: BaseMeasurements?) async throws -> BaseMeasurements {
         if let knownBase { return knownBase }
         return try await studyBase(in: .beside)
     }
 
-    private func studyBase(in place: QuietRuns.Place) async throws -> UnchangedLab {
+    private func studyBase(in place: QuietRuns.Place) async throws -> BaseMeasurements {
         try await Reporter.shared.showingPreparation(of: "the base") { try await study.result(in: place) }
     }
 
@@ -167,22 +168,25 @@ package struct ChangeRun: Sendable {
     ///   - knownBase: The measurements of the lab without the change, if they were taken in advance; otherwise nil.
     ///   - pendingBase: Delivers those measurements in both situations. It is awaited only after the change is applied.
     private func play(
-        _ variant: Verdict.ChangeVariant?, in checks: CheckRun, knowing knownBase: UnchangedLab?,
-        awaiting pendingBase: Task<UnchangedLab, any Error>
+        _ variant: Verdict.ChangeVariant?, in checks: CheckRun, knowing knownBase: BaseMeasurements?,
+        awaiting pendingBase: Task<BaseMeasurements, any Error>
     )
         async throws
     {
         if steps == nil { try await change.review(in: checks) }
         guard await checks.holds else { return await checks.note("Nothing was applied.") }
-        try await checks.runner.run(openingPhases(for: variant))
-        // The user can ask to apply the change to restored data. A drill then restores a backup first.
+        let runner = checks.runner
+        try await runner.run([
+            BeginChange(change: change, sections: sections, keepsDeclarations: variant != .appliedTwice),
+            OfferPackages(change: change, fixture: fixture),
+        ])
         let answersAfterRestore = try await restoreFirst(in: checks, knowing: knownBase)
-        try await checks.runner.run(
-            preparation(for: variant) + [ReadWorkloads(change: change), StartClients()])
-        let judgedChange = variant == .takenBack ? change.reverted : change
-        let changedLab = try judgedChange.changedSystem(in: checks.system.sandbox)
-        try await checks.runner.run(
-            [Apply(change: judgedChange, timings: fixture.subject.timings, steps: steps)], on: changedLab)
+        try await runner.run(preparation(for: variant) + [ReadWorkloads(change: change), StartClients()])
+
+        let change = variant == .takenBack ? change.reverted : change
+        let changedLab = try change.changedSystem(in: checks.system.sandbox)
+        func run(_ phases: any Phase...) async throws { try await runner.run(phases, on: changedLab) }
+        try await run(ApplyChange(change: change, timings: fixture.subject.timings, steps: steps))
         // A clone's files are read only now. If it was edited meanwhile, the lab did not get the commit that the run names.
         let clones = fixture.subject.profile.profileFiles.clones
         if clones.contains(where: { $0.content == ProfileFiles.Clone.edited }) {
@@ -191,52 +195,19 @@ package struct ChangeRun: Sendable {
 
         if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
         let base = try await pendingBase.cancellableValue
-        var reading: [any Phase] = [AddUnchangedLab(base: base), SurveyChange(change: judgedChange)]
-        if !leavesNothingOut { reading.append(FindChangedApps()) }
-        try await checks.runner.run(reading, on: changedLab)
-        // The pods of changed apps are watched after the other checks, when most of their 30 s have passed.
-        let watchesPodsLater = await checks.runner.record.change?.apps != nil
-        var phases = basicChecks(of: judgedChange, watching: watchesPodsLater ? .allButPods : .all)
-        if variant != .appliedTwice {
-            phases += furtherChecks(
-                of: judgedChange, expecting: answersAfterRestore ?? base.specification,
-                watchesPods: watchesPodsLater)
-        }
-        try await checks.runner.run(phases, on: changedLab)
-    }
+        try await run(AddBaseMeasurements(base: base), SurveyChange(change: change))
+        if !leavesNothingOut { try await run(FindChangedApps()) }
+        // A restarted service must run for 30 s. So it is watched late, when some of that time has passed.
+        let watchesPodsLater = await runner.record.change?.apps != nil
+        try await run(
+            LogIn(change: change), TryWorkloads(change: change),
+            KeepRunning(change: change, scope: watchesPodsLater ? .allButPods : .all), ReadBack())
+        guard variant != .appliedTwice else { return }
 
-    /// Returns the first phases: one records the change's rules, and one lets apt find its new packages.
-    private func openingPhases(for variant: Verdict.ChangeVariant?) -> [any Phase] {
-        // The user may have allowed the change to lose some data. Applying it a second time must lose nothing more.
-        let allowsLosses = variant != .appliedTwice
-        return [
-            BeginChange(change: change, sections: sections, keepsDeclarations: allowsLosses),
-            OfferPackages(change: change, fixture: fixture),
-        ]
-    }
-
-    /// Returns the phases that check that a change has kept SSH access, the services and the clients' writes.
-    private func basicChecks(of change: any AppliedChange, watching scope: WatchCrashes.Scope) -> [any Phase]
-    {
-        // `KeepRunning` waits until each restarted service has run for 30 s. It comes after the survey and the login, so
-        // that a part of this time has already passed.
-        [
-            LogIn(change: change), TryWorkloads(change: change), KeepRunning(change: change, scope: scope),
-            ReadBack(),
-        ]
-    }
-
-    /// Returns the phases that check the lab's answers, its scheduled jobs and a reboot.
-    private func furtherChecks(
-        of change: any AppliedChange, expecting expectedAnswers: Result<Specification, Objection>,
-        watchesPods: Bool
-    ) -> [any Phase] {
-        // `Ask` sends clients' requests to the lab, and compares the answers with the expected ones. With `isEarly`, it
-        // does nothing if the requests might change data, because the next survey would report that as damage.
-        let askBeforeJobs = Ask(base: expectedAnswers, isEarly: true)
-        let askAtEnd = Ask(base: expectedAnswers)
-        let watch: [any Phase] = watchesPods ? [KeepRunning(change: change, scope: .pods)] : []
-        return [askBeforeJobs, RunJobs(jobs: jobs)] + watch + [RebootOrSurvey(change: change), askAtEnd]
+        let answers = answersAfterRestore ?? base.specification
+        try await run(Ask(base: answers, isEarly: true), RunJobs(jobs: jobs))
+        if watchesPodsLater { try await run(KeepRunning(change: change, scope: .pods)) }
+        try await run(RebootOrSurvey(change: change), Ask(base: answers))
     }
 
     /// Returns the phases that take the survey with which the lab is later compared.
@@ -261,12 +232,14 @@ package struct ChangeRun: Sendable {
     /// - Parameter unchanged: The measurements of the lab without the change. They show which answers vary by
     ///   themselves. They are always given if the user wants a restore.
     /// - Returns: The new answers, or why they are unknown. Nil without a restore, or if the lab takes no requests.
-    private func restoreFirst(in checks: CheckRun, knowing unchanged: UnchangedLab?) async throws -> Result<
-        Specification, Objection
-    >? {
+    private func restoreFirst(in checks: CheckRun, knowing unchanged: BaseMeasurements?) async throws
+        -> Result<
+            Specification, Objection
+        >?
+    {
         guard let restoringDrill = restore, let unchanged else { return nil }
         try await checks.runner.run([SurveyBase(change: change), restoringDrill])
-        guard let system = checks.system as? any QuestionedSystem else { return nil }
+        guard let system = checks.system.surveyed else { return nil }
         // A `Specification` is a list of requests with their answers. `ofBase` only turns an error into `.failure`.
         return try await .ofBase {
             var restoredAnswers = try await Specification(of: system, surveyedAs: system.settledSurvey())

@@ -1,15 +1,14 @@
-import DrillComponents
-import DrillKit
-import DrillRunner
-import Evidence
+package import DrillEngine
+import DrillManifest
+package import Evidence
 import Foundation
-import JobWatching
 import Judges
 import Machines
+import ManifestRuntime
 
 /// The change of the repository here and the uncommitted edits of the lab's other repositories, ready to be applied.
-struct Rehearsal {
-    enum Outcome {
+package struct Rehearsal: Sendable {
+    package enum Outcome: Sendable {
         case passed, notPassed
         /// No changed file could take effect, and nothing else is wrong.
         case nothingToApply
@@ -26,18 +25,16 @@ struct Rehearsal {
         }
     }
 
-    let environment: DrillEnvironment
-    private(set) var change: ProfileChange
+    package let environment: DrillEnvironment
+    package private(set) var change: ProfileChange
     /// The drill whose case comes before the change.
-    var firstDrill: String?
+    package var firstDrill: String?
     /// What is run, in this order; nil stands for the plain change.
-    var variants: [Verdict.ChangeVariant?] = [nil]
-    /// Whether the lab with the change is built in the background, as the base of the next change.
-    var buildsNextBase = false
+    package var variants: [Verdict.ChangeVariant?] = [nil]
     private let bases: LabRevisions
 
     /// Checks the bases out; ``remove()`` must follow.
-    init(in environment: DrillEnvironment, since base: String, mayDiffer: [String]) throws {
+    package init(in environment: DrillEnvironment, since base: String, mayDiffer: [String]) throws {
         let profile = try environment.profileForChanges()
         let here = try? WorkingTree.top(around: FileManager.default.currentDirectoryPath)
         let bases = try LabRevisions(of: profile, in: environment.checkout, since: base, here: here)
@@ -60,73 +57,43 @@ struct Rehearsal {
         return environment.manifestProfile.flatMap { PlannedChange(change, to: $0) }
     }
 
+    package var needsMachines: Bool { planned == nil }
+
     /// The lab as the base has it.
-    func base() throws -> DrillEnvironment {
+    package func base() throws -> DrillEnvironment {
         try DrillEnvironment(
             checkout: bases.project?.checkout ?? environment.checkout, profile: change.before,
             provider: planned == nil ? environment.provider : NoMachines(),
             say: environment.say)
     }
 
-    /// Applies the change, and prints the verdict.
+    /// Throws for a mistake that shows before a lab is started.
+    package func checkInputs() async throws {
+        _ = try firstCase(in: base())
+        try await change.checkFiles()
+    }
+
+    /// Writes a verdict for each variant; `ChangeRun.play` has the order of the checks.
     ///
-    /// - Parameter beside: Work that is done meanwhile, and is given up if the change fails.
-    func run(beside: @escaping @Sendable () async -> Void = {}) async throws -> Outcome {
-        let shown = change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
-        tell("changed since \(bases.commit.prefix(12)): \(shown.joined(separator: ", "))")
+    /// - Parameters:
+    ///   - tell: Gets what the lab will not be able to show, before it is started.
+    ///   - onSpareRoom: Is called if the host has room for a sandbox beside those of the change and of its base.
+    package func apply(in evidence: CurrentRun, tell: (String) -> Void, onSpareRoom: () async -> Void)
+        async throws -> Outcome
+    {
         let lab = try base()
-        let first = try firstDrill.map { try Self.firstCase(of: $0, in: lab) }
-        let runner = Runner(Selection.Chosen(), in: environment)
-        let nextBase = buildsNextBase && planned == nil ? NextBase(of: environment) : nil
-        do {
-            let (outcome, hasPassed) = try await Interrupt.guarding("the run") { [self] in
-                try await change.checkFiles()
-                async let other: Void = beside()
-                let outcome = try await foreseeing().runVariants(
-                    on: lab, after: first, in: runner.run, building: nextBase)
-                try Task.checkCancellation()
-                // This prints the verdict, which must not wait for the other work.
-                let hasPassed = try runner.hasPassed()
-                if outcome == .passed { await other }
-                return (outcome, hasPassed)
-            }
-            if hasPassed || outcome == .nothingToApply {
-                await nextBase?.leave()
-            } else {
-                await nextBase?.stop()
-            }
-            return !hasPassed && outcome == .passed ? .notPassed : outcome
-        } catch {
-            await nextBase?.stop()
-            throw error
-        }
-    }
-
-    /// Says what the lab will not be able to show, before it is started, and adds that to the change.
-    private func foreseeing() async throws -> Rehearsal {
-        guard planned == nil else { return self }
-        var rehearsal = self
-        let progress = BringUp(timings: environment.timings, say: environment.say)
-        for line in try await rehearsal.change.foresee(on: environment.provider, progress: progress) {
-            tell(line)
-        }
-        return rehearsal
-    }
-
-    private func runVariants(
-        on lab: DrillEnvironment, after first: DrillCase?, in evidence: CurrentRun,
-        building nextBase: NextBase?
-    ) async throws -> Outcome {
         let verdict: (Verdict.ChangeVariant?) async throws -> Verdict
         if let planned {
             let run = try await ReviewRun(of: environment, on: lab, at: change.base)
             verdict = { try await run.verdict(on: $0, in: evidence, by: planned.review) }
         } else {
-            var run = try await ChangeRun(
-                change, of: environment, on: lab, jobs: LabJobs(of: change.before), after: first)
+            var change = change
+            let progress = BringUp(timings: environment.timings, say: environment.say)
+            try await change.foresee(on: environment.provider, progress: progress).forEach(tell)
+            var run = try await ChangeRun(change, of: environment, on: lab, after: firstCase(in: lab))
             run.leavesNothingOut = variants != [nil]
-            // The change and its base come first. On a smaller host, the build would lengthen the outage that is judged.
-            if await run.hasRoom(forSandboxes: 3) { await nextBase?.start() }
+            // On a smaller host, other work would lengthen the outage that is judged.
+            if await run.hasRoom(forSandboxes: 3) { await onSpareRoom() }
             verdict = { try await run.verdict(on: $0, in: evidence) }
         }
         var outcome = Outcome.passed
@@ -139,8 +106,9 @@ struct Rehearsal {
         return outcome
     }
 
-    /// A drill's case with real backups, or else its first.
-    private static func firstCase(of drill: String, in base: DrillEnvironment) throws -> DrillCase {
+    /// The case of ``firstDrill`` that has real backups, or else its first case.
+    private func firstCase(in base: DrillEnvironment) throws -> DrillCase? {
+        guard let drill = firstDrill else { return nil }
         let names = base.profile.drills.map(\.name)
         let cases = base.profile.drills.first { $0.name == drill }?.cases ?? []
         guard let one = cases.first(where: \.readsRealBackups) ?? cases.first else {
@@ -152,5 +120,5 @@ struct Rehearsal {
         return one
     }
 
-    func remove() { bases.remove() }
+    package func remove() { bases.remove() }
 }

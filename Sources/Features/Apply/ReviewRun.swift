@@ -1,13 +1,14 @@
 import Boundary
+import DrillEngine
 import DrillManifest
-package import Evidence
+import Evidence
 import Judges
 import Machines
 
 /// Checks a change without applying it, and writes the verdict.
 ///
 /// Only the operator's side of the sandbox is needed, so no machine is started.
-package struct ReviewRun: Sendable {
+struct ReviewRun: Sendable {
     private var fixture: DrillFixture
     private let baseCommit: String
 
@@ -16,8 +17,7 @@ package struct ReviewRun: Sendable {
     /// Such checks run only on the operator's side, so the lab's machines are not needed.
     ///
     /// - Parameter base: The project as it was at `baseCommit`. Its provider must be `NoMachines`.
-    package init(of project: DrillEnvironment, on base: DrillEnvironment, at baseCommit: String) async throws
-    {
+    init(of project: DrillEnvironment, on base: DrillEnvironment, at baseCommit: String) async throws {
         let commit = await Commit(of: project.checkout)
         self.baseCommit = baseCommit
         fixture = try await base.prepare()
@@ -31,7 +31,7 @@ package struct ReviewRun: Sendable {
     ///   - variant: Only names the verdict, for example "applied twice". The checks are the same for every variant.
     ///   - run: The run whose evidence gets the verdict.
     ///   - review: Runs the checks.
-    package func verdict(
+    func verdict(
         on variant: Verdict.ChangeVariant?, in run: CurrentRun,
         by review: @Sendable (CheckRun) async throws -> Void
     ) async throws -> Verdict {

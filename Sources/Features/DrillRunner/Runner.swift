@@ -1,3 +1,4 @@
+import Apply
 package import DrillEngine
 import DrillManifest
 import Evidence
@@ -105,7 +106,7 @@ package struct Runner: Sendable {
                     return verdict.result
                 }
             }
-            for gate in chosen.gates { add(gate.name) { try await lab.run(gate, in: run).verdict.result } }
+            for gate in chosen.gates { add(gate.name) { try await lab.check(gate, in: run).verdict.result } }
             var isClean = true
             for await result in group where result != .passed {
                 isClean = isClean && result != nil

@@ -1,6 +1,6 @@
-import DrillComponents
 package import Evidence
 package import Foundation
+import LabInfrastructure
 package import Machines
 
 /// A search of evidence for the secrets of some checkpoints, and of the secret stores for what others could read.

@@ -1,9 +1,9 @@
 import Boundary
-import DrillComponents
 package import DrillEngine
 import DrillManifest
 package import Evidence
 import Foundation
+import LabInfrastructure
 import Runbooks
 import StrictYAML
 
@@ -52,7 +52,7 @@ package struct NewProject: Sendable {
     {
         try refuseToOverwrite()
         if tree.paths.count > 2000 { Reporter.shared.tell("reading \(tree.paths.count) files …") }
-        let lab = try await AnsibleLab(
+        let lab = try await AnsibleLayout(
             in: tree, from: place, inventory: inventory.map(relative), playbooks: playbooks.map(relative))
         try Task.checkCancellation()
         let (runbooks, skipped) = try runbooks(named: runbook, among: lab.runbooks)

@@ -1,13 +1,13 @@
-import DrillComponents
 import DrillManifest
 import Evidence
 import Foundation
+import LabInfrastructure
 import StrictYAML
 
 /// The texts of the files that `drillctl init` writes for a repository.
 struct ProjectDraft {
     let name: String
-    let lab: AnsibleLab
+    let lab: AnsibleLayout
     let runbook: String
     /// The headings of each procedure of the runbook; the first gets a drill, and the others a waiver.
     let procedures: [[String]]

@@ -1,10 +1,10 @@
 package import DrillEngine
 
 /// A request to `drillctl watch` to reset its lab, with the id of that lab.
-package typealias RestoreRequest = LabRequest<String, RestoredLab>
+package typealias RestoreRequest = LabRequest<String, RestoreResult>
 
 /// The lab that `drillctl watch` has restored.
-package struct RestoredLab: Codable, Sendable {
+package struct RestoreResult: Codable, Sendable {
     package let id: String
     /// Seconds from the start of the restore until the lab was verified healthy.
     package let seconds: Double

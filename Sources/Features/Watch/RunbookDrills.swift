@@ -13,7 +13,7 @@ actor RunbookDrills {
     /// The runbook as it was at the start, or when all that had been edited last passed.
     private var settled: Runbook?
     private var work: Task<Void, Never>?
-    private let spare = SpareLab()
+    private let spare = SpareSandbox()
     /// The profile for which a spare sandbox is to be restored, once the standing lab leaves the processors to it.
     private var wanted: (any Profile)?
     private var labWasBusy = ContinuousClock.now

@@ -1,7 +1,8 @@
-import DrillComponents
 import DrillEngine
 import DrillManifest
 import Foundation
+import LabInfrastructure
+import ManifestRuntime
 import Runbooks
 
 /// What one save asks of `drillctl watch`.

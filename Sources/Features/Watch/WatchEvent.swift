@@ -6,7 +6,7 @@ package struct WatchEvent: Sendable {
     enum Outcome: Sendable {
         /// The lab is up, and saves count from now on.
         case ready(profile: String)
-        case restored(RestoredLab)
+        case restored(RestoreResult)
         /// The probes hold; with the names of the steps that came before, and how long those took.
         case healthy((steps: String, took: Duration)?)
         /// The steps of this name failed, and why.

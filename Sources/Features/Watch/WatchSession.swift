@@ -1,11 +1,13 @@
 import Boundary
-import DrillComponents
 package import DrillEngine
 import DrillManifest
 import DrillRunner
 import Evidence
 import Foundation
+import LabComponents
+import LabInfrastructure
 import Machines
+import ManifestRuntime
 
 /// One `drillctl watch`: a sandbox that this process owns, and the loop that hands it saved files.
 package final class WatchSession {
@@ -98,8 +100,8 @@ package final class WatchSession {
         return sandbox
     }
 
-    private var lab: WatchedLab {
-        WatchedLab(sandbox: sandbox, profile: profile, fixture: fixture, outdatedPods: outdatedPods)
+    private var lab: WatchTarget {
+        WatchTarget(sandbox: sandbox, profile: profile, fixture: fixture, outdatedPods: outdatedPods)
     }
 
     private func take(_ save: FileWatcher.Save) async {
@@ -141,7 +143,7 @@ package final class WatchSession {
         let edited = Set(watcher.files).union(original.keys).filter {
             Self.content(of: watcher.path(of: $0)) != original[$0]
         }
-        var reply = RestoredLab(id: sandbox.id, seconds: began.duration(to: .now).seconds)
+        var reply = RestoreResult(id: sandbox.id, seconds: began.duration(to: .now).seconds)
         if profile.gitOps == nil {
             reply.missing = edited.filter { !lab.names(for: [$0]).isEmpty }.sorted()
             // Scripts of probes and changes are no part of the lab, and stay as they were saved.

@@ -15,7 +15,7 @@ extension ProfileManifest {
         /// The value that `drillctl init` gives each Secret.
         private static let usualKey = "stand-in"
 
-        /// The program that serves them; `Tests/stand-ins/test_buckets.py` says what it must do.
+        /// The program that serves them; `Tests/Python/stand-ins/test_buckets.py` says what it must do.
         static func server() throws -> Tool {
             let entry = """
                 conda: minio-server=2025.01.20.14.49.07

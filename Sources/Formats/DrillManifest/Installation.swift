@@ -12,6 +12,6 @@ package enum Installation {
 
     /// The folder with these files: the installation's, or else that of the sources which this program was built from.
     package static var folder: String {
-        share ?? URL(filePath: #filePath).appending(path: "../../..").standardized.path
+        share ?? URL(filePath: #filePath).appending(path: "../../../..").standardized.path
     }
 }

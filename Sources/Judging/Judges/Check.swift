@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Surveys
 
@@ -57,7 +58,7 @@ struct JudgedCase {
     /// Whether the newer checks, such as the reboot check, can fail the case.
     ///
     /// It is false only for an applied change with `schema: 3` or lower in its manifest.
-    var isEnforced: Bool { record.change?.isEnforced ?? true }
+    var isEnforced: Bool { record.change?.schema.judgesChangesBySurvey ?? true }
 
     var hasDifferences: Bool { surveys.contains { !$0.counted.differences.isEmpty } }
 

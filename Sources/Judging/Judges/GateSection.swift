@@ -1,4 +1,5 @@
 import Basics
+import DrillManifest
 import Evidence
 
 /// What a fidelity gate that changes the lab has found by itself, without the checks of a change.
@@ -31,7 +32,7 @@ struct GateSection {
     /// With `schema: 3` or lower, only the gate's own checks decide, and those of a change warn.
     var verdict: Verdict {
         let asChange = verdictAsChange
-        guard record.change?.isEnforced == false else { return asChange }
+        guard record.change?.schema.judgesChangesBySurvey == false else { return asChange }
         var own = Ruling.verdict(on: ownRecord)
         if own.result == .passed, asChange.result != .passed {
             let outcome = asChange.result == .failed ? "fail" : "be unproven"
@@ -43,7 +44,7 @@ struct GateSection {
 
     private var verdictAsChange: Verdict {
         var strict = record
-        strict.change?.isEnforced = true
+        strict.change?.schema = .four
         var verdict = Ruling.verdict(on: strict)
         // `drillctl gate` would take these for effects of the change that it decides about.
         verdict.change?.restoringDrills = [:]

@@ -1,3 +1,4 @@
+import DrillManifest
 import Surveys
 
 /// Says which quiet run a case needs next.
@@ -138,7 +139,7 @@ private struct ComparedReading {
     ///
     /// - Parameter earlierRuns: The quiet runs with the same plan that the case has already used.
     private func needsFreshRun(after earlierRuns: [QuietRun]) -> Bool {
-        let canDifferencesFailCase = rules.areEnforced
+        let canDifferencesFailCase = rules.schema.judgesBySurvey
         guard canDifferencesFailCase else { return false }
         let mayDataHaveChangedByItself = counted.mayBeChance
         return mayDataHaveChangedByItself && !areEnough(earlierRuns)

@@ -1,3 +1,4 @@
+import DrillManifest
 package import Evidence
 import Surveys
 
@@ -223,7 +224,9 @@ package enum Ruling {
     private static func nameUnusedDeclarations(
         besides usedEntries: [String], of judged: JudgedCase, in verdict: inout Verdict
     ) {
-        guard let rules = judged.record.rules, rules.areEnforced, !judged.surveys.isEmpty else { return }
+        guard let rules = judged.record.rules, rules.schema.judgesBySurvey, !judged.surveys.isEmpty else {
+            return
+        }
         // The review of an OpenTofu plan runs earlier, and saves the entries that it has used in the draft verdict.
         let usedByOpenTofuPlans = judged.record.draft.change?.mayDiffer ?? []
         let unusedEntries = rules.mayDiffer.filter {

@@ -1,9 +1,9 @@
 import ContainerProvider
-package import DrillComponents
 package import DrillEngine
 import DrillManifest
 import Foundation
 package import Machines
+package import ManifestRuntime
 
 /// Everything that a sandbox needs from this host: what is there, and how to fix the rest.
 public struct HostReport: Sendable {

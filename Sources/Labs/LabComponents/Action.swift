@@ -11,9 +11,13 @@ package protocol Action: Sendable {
     var needs: Set<Capability> { get }
     /// Whether the machines must enforce limits for it.
     var needsLimits: Bool { get }
+    /// Whether the lab must be changed for it before the first survey.
+    var arrangesLab: Bool { get }
     /// The probes that see it as a fault, so that a case needs none of its own.
     var confirmations: [ConfirmProbe] { get }
 
+    /// Makes that change, and returns whether a machine has booted for that.
+    func arrange(in testbed: Testbed) async throws -> Bool
     /// Does what is slow and harms nothing, ahead of ``perform(in:)``.
     func prepare(in testbed: Testbed) async throws
     /// Does it.
@@ -22,16 +26,12 @@ package protocol Action: Sendable {
     func traces(in testbed: Testbed) async throws -> String?
 }
 
-/// An action for which the lab must be changed before its first survey.
-package protocol ArrangingAction: Action {
-    /// Returns whether a machine has booted for that.
-    func arrange(in testbed: Testbed) async throws -> Bool
-}
-
 extension Action {
     package var needs: Set<Capability> { [] }
     package var needsLimits: Bool { false }
+    package var arrangesLab: Bool { false }
     package var confirmations: [ConfirmProbe] { [] }
+    package func arrange(in testbed: Testbed) async throws -> Bool { false }
     package func prepare(in testbed: Testbed) async throws {}
     package func traces(in testbed: Testbed) async throws -> String? { nil }
 }

@@ -2,11 +2,6 @@ import Boundary
 package import DrillEngine
 import Machines
 
-/// A probe that needs to do less if it has just held, and nothing was done to the lab since.
-protocol RepeatableProbe: Probe {
-    var repeated: Self { get }
-}
-
 /// A probe that cannot hold without certain machines.
 package protocol MachineProbe: Probe {
     func needs(_ machine: String) -> Bool
@@ -21,7 +16,7 @@ package struct HealthCheck: Sendable {
 
     /// The same check for a lab that has just passed it.
     package var repeated: HealthCheck {
-        HealthCheck(probes: probes.map { ($0, ($1 as? any RepeatableProbe)?.repeated ?? $1) })
+        HealthCheck(probes: probes.map { ($0, ($1 as? ApplicationsHealthy)?.repeated ?? $1) })
     }
 
     /// Waits until all probes hold, and returns what each of them saw.

@@ -39,7 +39,7 @@ private func take(
     plan.say = Workshop.announce
     adjust(&plan)
     let (verdict, evidence) = try await bench.workshop.fixture(bench.checkpoint).inFreshLab(
-        for: plan, in: .on(shelf)
+        plan.label, in: .on(shelf)
     ) {
         try await Drill.run(plan, on: $0, draft: $1, body)
     }

@@ -1,3 +1,4 @@
+import Apply
 public import DrillKit
 import DrillRunner
 import Evidence
@@ -26,7 +27,7 @@ public func drill(
 /// Runs a fidelity gate of the chosen profile in a freshly restored lab, and records its verdict as the test's result.
 public func check(_ gate: FidelityGate, sourceLocation: SourceLocation = #_sourceLocation) async throws {
     TestFront.begin()
-    let (verdict, evidence) = try await TestFront.lab(for: sourceLocation).run(gate)
+    let (verdict, evidence) = try await TestFront.lab(for: sourceLocation).check(gate)
     try record(verdict, evidence, at: sourceLocation)
 }
 

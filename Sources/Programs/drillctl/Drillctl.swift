@@ -25,7 +25,8 @@ struct Drillctl: AsyncParsableCommand {
             CommandGroup(
                 name: "Lab",
                 subcommands: [
-                    Up.self, Watch.self, Restore.self, SSH.self, Shell.self, ForwardCommand.self, Down.self,
+                    Up.self, WatchCommand.self, Restore.self, SSH.self, Shell.self, ForwardCommand.self,
+                    Down.self,
                     Release.self, List.self,
                     Reap.self,
                 ]),
@@ -34,7 +35,7 @@ struct Drillctl: AsyncParsableCommand {
             CommandGroup(
                 name: "Drills",
                 subcommands: [
-                    Run.self, Apply.self, ParityCommand.self, PlanCheck.self, Use.self, Explain.self,
+                    Run.self, ApplyCommand.self, ParityCommand.self, PlanCheck.self, Use.self, Explain.self,
                     Mutate.self, Break.self,
                     GameDayCommand.self,
                 ]),

@@ -19,7 +19,8 @@ struct Overview: ParsableCommand {
             CommandGroup(
                 name: "Drill",
                 subcommands: [Run.self, ReportCommand.self, OperatorsGate.self, GameDayCommand.self]),
-            CommandGroup(name: "Lab", subcommands: [Up.self, SSH.self, Shell.self, Watch.self, Down.self]),
+            CommandGroup(
+                name: "Lab", subcommands: [Up.self, SSH.self, Shell.self, WatchCommand.self, Down.self]),
         ])
 
     static func isAsked(by arguments: [String]) -> Bool {

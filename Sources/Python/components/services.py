@@ -1,7 +1,7 @@
 """services.py PLACE TIMEOUT (states SECONDS | deaths SECONDS | errors SECONDS | logs): prints JSON about services.
 
 It runs on each machine and on the operator's side. `states` has what has happened to them in the last SECONDS (see
-Service in ProbedSystem.swift). `deaths` may leave out those that have not died. `errors` has the own output of those
+Service in Service.swift). `deaths` may leave out those that have not died. `errors` has the own output of those
 that are broken. `logs` has what an operator would look at after a failure. A container's environment is never printed,
 since it holds secrets.
 """

@@ -3,7 +3,7 @@ import Foundation
 import Machines
 
 /// A machine that is a systemd in namespaces of its own; each boot is one run of `machine.py`.
-actor ContainerMachine: DisklessMachine {
+actor ContainerMachine: SharedKernelMachine {
     nonisolated let spec: MachineSpec
     let site: Site
     let files: MachineFiles

@@ -108,7 +108,7 @@ struct IsolationProof {
     }
 }
 
-extension ContainerMachine: SharedKernelMachine {
+extension ContainerMachine {
     func isolationChecks() async throws -> [BoundaryProof.Check] {
         let started = ContinuousClock.now
         async let ports = site.namespace.run(

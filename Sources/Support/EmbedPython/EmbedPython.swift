@@ -8,7 +8,7 @@ import PackagePlugin
 @main
 struct EmbedPython: BuildToolPlugin {
     func createBuildCommands(context: PluginContext, target: any Target) -> [Command] {
-        let script = context.package.directoryURL.appending(path: "Sources/EmbedPython/embed.sh")
+        let script = context.package.directoryURL.appending(path: "Sources/Support/EmbedPython/embed.sh")
         let output = context.pluginWorkDirectoryURL.appending(path: "Embedded.swift")
         // SwiftPM warns of each file that no command reads, so this includes what Python leaves in `__pycache__`.
         let files = target.sourceModule?.sourceFiles.filter { $0.type == .unknown }.map(\.url) ?? []

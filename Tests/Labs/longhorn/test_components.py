@@ -19,7 +19,7 @@ pytestmark = pytest.mark.lab(minutes=5)
 @pytest.fixture(scope="module")
 def cases(tmp_path_factory):
     project = Project(HERE, tmp_path_factory.mktemp("longhorn"))
-    shutil.copytree(HERE.parents[1] / "Ansible", project.folder / "Ansible")
+    shutil.copytree(HERE.parents[2] / "Ansible", project.folder / "Ansible")
     project.drillctl("run", DRILL_PROFILE="longhorn-api", DRILL_ROOT=str(project.folder))
     return project.cases()
 

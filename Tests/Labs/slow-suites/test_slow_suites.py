@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 SLOW = re.findall(r"(?m)^([a-z-]+) +(\S+)$", Path(__file__).with_name("slow.txt").read_text())
 MINUTES = {"containers": 3, "documents": 0.5, "gate": 3, "plays": 2, "qemu": 0.5, "small-labs": 3, "stores": 2}
 
@@ -22,10 +22,10 @@ def patterns_of(group):
 @pytest.mark.always
 @pytest.mark.lab(minutes=3)
 def test_the_isolation():
-    couplings = (ROOT / "Tests/Boundary/Hostile/COUPLINGS.md").read_text()
+    couplings = (ROOT / "Tests/Swift/Boundary/Hostile/COUPLINGS.md").read_text()
     named = re.findall(r"`(\w+Tests\.\w+/\w+\()", couplings)
     run([*patterns_of("isolation"), *map(re.escape, named)])
-    subprocess.run(["Scripts/wall-proof.py", ".build/events.jsonl", "Controls"], cwd=ROOT, check=True)
+    subprocess.run(["Scripts/dev/wall-proof.py", ".build/events.jsonl", "Controls"], cwd=ROOT, check=True)
 
 
 @pytest.mark.parametrize(

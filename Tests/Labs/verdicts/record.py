@@ -1,4 +1,4 @@
-"""Runs the cases of Tests/Judges/Recordings/*.yml in their labs, and saves their records."""
+"""Runs the cases of Tests/Swift/Judges/Recordings/*.yml in their labs, and saves their records."""
 
 import importlib
 import json
@@ -77,7 +77,7 @@ def source_of(lab, scratch):
             assert probe.connect_ex(("127.0.0.1", 8471)) == 0, "serve its packages first, as household-packages.sh says"
     if lab != "cluster":
         return HERE / lab
-    subprocess.run(["git", "checkout-index", "--all", f"--prefix={scratch}/"], cwd=HERE.parents[1], check=True)
+    subprocess.run(["git", "checkout-index", "--all", f"--prefix={scratch}/"], cwd=HERE.parents[2], check=True)
     shutil.rmtree(scratch / "Tests")
     (scratch / ".drill-profile").write_text("cluster\n")
     return scratch

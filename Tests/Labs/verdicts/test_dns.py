@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-CLUSTER = Path(__file__).parents[2] / "Fixtures/cluster"
+CLUSTER = Path(__file__).parents[3] / "Fixtures/cluster"
 STATE = "drills/sandbox/gates/dns.tfstate"
 ENTRY = "dns: MX throwaway.test"
 

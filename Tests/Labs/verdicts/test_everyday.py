@@ -1,4 +1,4 @@
-"""What only a lab shows of everyday commits. Tests/Judges/Recordings/everyday.yml has their verdicts."""
+"""What only a lab shows of everyday commits. Tests/Swift/Judges/Recordings/everyday.yml has their verdicts."""
 
 import re
 import time

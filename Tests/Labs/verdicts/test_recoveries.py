@@ -1,4 +1,4 @@
-"""Recoveries on the three machines of the folder `club`. Those that only the judges fail are in Tests/Judges."""
+"""Recoveries on the three machines of the folder `club`. Those that only the judges fail are in Tests/Swift/Judges."""
 
 import base64
 import gzip

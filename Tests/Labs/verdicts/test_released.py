@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-SHOP = Path(__file__).parent.parent / "released/shop"
+SHOP = Path(__file__).parents[2] / "Released/shop"
 PROFILE = "drills/sandbox/profile.yml"
 
 STOP = "{on: store, run: systemctl stop redis-server}"

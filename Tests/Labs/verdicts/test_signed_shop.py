@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-RELEASED = Path(__file__).parent.parent / "released"
+RELEASED = Path(__file__).parents[2] / "Released"
 #: Verdicts count for 40 days, so the gate is asked on the day after the newest of these.
 NEXT_DAY = "2027-01-04"
 

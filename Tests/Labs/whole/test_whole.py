@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 #: CI drills VaultSeal each time.
 DRILLS = sorted(yaml.safe_load((ROOT / "Fixtures/cluster/profile.yml").read_text())["drills"].keys() - {"VaultSeal"})
 
@@ -23,7 +23,7 @@ def test_the_tutorial_with_the_package():
 
 @pytest.mark.lab(minutes=3)
 def test_the_gate_with_two_repositories():
-    run("Scripts/test-promotion.sh")
+    run("Scripts/dev/test-promotion.sh")
 
 
 @pytest.mark.parametrize("drill", [pytest.param(name, marks=pytest.mark.lab(minutes=2)) for name in DRILLS])

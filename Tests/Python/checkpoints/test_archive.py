@@ -11,7 +11,7 @@ pytestmark = [
     pytest.mark.skipif(os.geteuid() != 0, reason="only root may choose the ids of a namespace"),
 ]
 
-SCRIPTS = Path(__file__).parents[2] / "Sources/Python/machines"
+SCRIPTS = Path(__file__).parents[3] / "Sources/Python/machines"
 SNAPSHOT = "io.containerd.snapshotter.v1.overlayfs/snapshots/{}/fs"
 LAYERS = {
     "docker": "plain/var/lib/docker/overlay2/{}/diff",

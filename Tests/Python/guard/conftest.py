@@ -1,4 +1,4 @@
-"""Runs each test with Debian's ansible-core, and with the one that Tests/requirements.txt pins."""
+"""Runs each test with Debian's ansible-core, and with the one that Tests/Support/requirements.txt pins."""
 
 import sys
 from pathlib import Path

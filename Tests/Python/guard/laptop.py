@@ -6,7 +6,7 @@ import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
-REPOSITORY = Path(__file__).resolve().parents[2]
+REPOSITORY = Path(__file__).resolve().parents[3]
 COLLECTION = REPOSITORY / "Ansible/ansible_collections/recovery_drills/guard"
 
 # 127.0.9.9, which is also called `shop`, stands for prod, and 127.0.0.2 for a machine of a sandbox.

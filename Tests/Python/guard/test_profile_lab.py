@@ -5,7 +5,7 @@ from contextlib import closing
 import pytest
 from laptop import REPOSITORY
 
-from Tests.isolation import Isolation
+from Tests.Support.isolation import Isolation
 
 LAB = REPOSITORY / "Fixtures/lab"
 COLLECTIONS = REPOSITORY / "Ansible"

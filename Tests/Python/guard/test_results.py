@@ -43,7 +43,7 @@ def test_changes_failures_and_the_recap_are_kept(ansible, tmp_path):
         "HOME": str(tmp_path),
         "LC_ALL": "C.UTF-8",
         "ANSIBLE_PYTHON_INTERPRETER": "/usr/bin/python3",
-        "ANSIBLE_COLLECTIONS_PATH": str(Path(__file__).parents[2] / "Ansible"),
+        "ANSIBLE_COLLECTIONS_PATH": str(Path(__file__).parents[3] / "Ansible"),
         "ANSIBLE_CALLBACKS_ENABLED": "recovery_drills.sandbox.results",
         "PLAY_RESULTS": str(tmp_path / "results.json"),
         "PYTHONDONTWRITEBYTECODE": "1",

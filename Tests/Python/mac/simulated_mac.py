@@ -12,9 +12,9 @@ import time
 from functools import partial
 from pathlib import Path
 
-from Tests.isolation import Isolation
+from Tests.Support.isolation import Isolation
 
-REPOSITORY = Path(__file__).resolve().parents[2]
+REPOSITORY = Path(__file__).resolve().parents[3]
 STAND_INS = Path(__file__).resolve().parent / "stand-ins"
 DEADLINE = 60
 MAC_TOOLS = os.environ.get("MAC_TOOLS")

@@ -16,7 +16,7 @@ import pytest
 import yaml
 from simulated_mac import REPOSITORY, SWIFT_TEST, Mac, wait_for, wait_until, write
 
-from Tests.isolation import PIPES
+from Tests.Support.isolation import PIPES
 
 LAB_SECONDS = 1200
 
@@ -104,7 +104,7 @@ def shop_in_two_repositories(mac):
 
 
 def test_the_tutorial(mac):
-    command = sys.executable, REPOSITORY / "Scripts/test-tutorial.py", mac.home / ".local"
+    command = sys.executable, REPOSITORY / "Scripts/dev/test-tutorial.py", mac.home / ".local"
     output = mac.run(*command, TMPDIR=str(mac.home), seconds=LAB_SECONDS).stdout
     print(output)
     assert "cannot download from port" not in output, "another program on this host has the tutorial's port"

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from Tests.readers.conftest import Machine, sources
+from Tests.Python.readers.conftest import Machine, sources
 
-PYTHON = Path(__file__).parents[2] / "Sources/Python"
+PYTHON = Path(__file__).parents[3] / "Sources/Python"
 MODULES = {file.stem: file.read_text() for file in [*PYTHON.glob("questions/*.py"), PYTHON / "components/sites.py"]}
 REQUEST = {
     "addresses": {"box": "127.0.0.1"},

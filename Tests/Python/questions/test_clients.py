@@ -1,8 +1,8 @@
-"""Asks real servers as a client does. Tests/Judges/Recordings/questions.yml has the questions that need a whole lab."""
+"""Asks real servers as a client does. Tests/Swift/Judges/Recordings/questions.yml has the questions that need a whole lab."""
 
 import pytest
 
-from Tests.readers import test_mariadb, test_postgres, test_vault
+from Tests.Python.readers import test_mariadb, test_postgres, test_vault
 
 CERTIFICATES = """cd /opt
     new() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1.key -out $1.crt "${@:2}"; }

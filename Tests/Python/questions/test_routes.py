@@ -7,9 +7,9 @@ import shutil
 
 import pytest
 
-from Tests.clients.conftest import QuestionedMachine
+from Tests.Python.questions.conftest import QuestionedMachine
 
-conda = importlib.import_module("Tests.stand-ins.conftest").conda
+conda = importlib.import_module("Tests.Python.stand-ins.conftest").conda
 
 pytestmark = pytest.mark.slow(minutes=2)
 

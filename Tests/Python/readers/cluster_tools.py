@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-TOP = Path(__file__).parents[2]
+TOP = Path(__file__).parents[3]
 CACHE = Path(os.environ.get("DRILL_CACHE") or Path.home() / ".cache/recovery-drills")
 
 
@@ -20,7 +20,7 @@ def fetch(package, programs):
     key, pin = next((key, pin) for key, pin in pins.items() if key.startswith(f"{package}="))
     folder = CACHE / "tools" / f"{package}-{pin['sha256'][:12]}"
     if not all((folder / name).exists() for name in programs):
-        make_venv = ["bash", "Scripts/python-venv.sh", "rattler", "Tests/readers/requirements.txt"]
+        make_venv = ["bash", "Scripts/dev/python-venv.sh", "rattler", "Tests/Python/readers/requirements.txt"]
         python = subprocess.check_output(make_venv, cwd=TOP, text=True).strip() + "/bin/python"
         with tempfile.TemporaryDirectory(dir=folder.parent) as scratch:
             prefix, spec = Path(scratch, "prefix"), f"{key.replace('=', ' ==')} {pin['build']}"

@@ -11,9 +11,9 @@ from pathlib import Path
 import generator
 import pytest
 
-from Tests.isolation import PIPES, TOOLS, Isolation, read_only
+from Tests.Support.isolation import PIPES, TOOLS, Isolation, read_only
 
-READERS = Path(__file__).parents[2] / "Sources/Python/survey"
+READERS = Path(__file__).parents[3] / "Sources/Python/survey"
 
 
 class Reading(dict):
@@ -33,7 +33,7 @@ class Reading(dict):
 
 @functools.cache
 def comparison():
-    """The program of Tests/compare-surveys, which stays for all tests."""
+    """The program of Tests/Support/compare-surveys, which stays for all tests."""
     program = Path(os.environ["DRILLCTL"]).with_name("compare-surveys")
     if not program.exists():
         pytest.exit(f"{program} is missing: run `make build`", returncode=2)

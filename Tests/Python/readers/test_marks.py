@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from test_postgres import BIN, sql, start
 
-MARKS = Path(__file__).parents[2] / "Sources/Python/components/marks.py"
+MARKS = Path(__file__).parents[3] / "Sources/Python/components/marks.py"
 LOGIN = "-h /tmp -U postgres postgres"
 WORD, COMMAND = (hashlib.md5(text).hexdigest() for text in (b"Zwetschgen", b"COPY public.orders"))
 

@@ -1,4 +1,4 @@
-"""What real PostgreSQL servers tell of their subscriptions and archives. Tests/Surveys has how that is judged."""
+"""What real PostgreSQL servers tell of their subscriptions and archives. Tests/Swift/Surveys has how that is judged."""
 
 import pytest
 from test_postgres import AS_OWNER, BIN, sql

@@ -11,7 +11,7 @@ import pytest
 from components import cron_times
 from packaged import unpacked
 
-from Tests.isolation import Isolation
+from Tests.Support.isolation import Isolation
 
 SCALES = cron_times.MINUTES, cron_times.HOURS, cron_times.DATES, cron_times.MONTHS, cron_times.WEEKDAYS
 FIRST_MINUTE = datetime(2028, 1, 1)

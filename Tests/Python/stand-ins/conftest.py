@@ -11,9 +11,9 @@ from shutil import which
 
 import pytest
 
-from Tests.isolation import TOOLS, Isolation
+from Tests.Support.isolation import TOOLS, Isolation
 
-SOURCES = Path(__file__).parents[2] / "Sources"
+SOURCES = Path(__file__).parents[3] / "Sources"
 
 
 def install(spec, scratch):
@@ -22,7 +22,7 @@ def install(spec, scratch):
     if which("micromamba"):
         command = f"micromamba create -qy --no-deps --override-channels -c conda-forge {spec}".split()
         return subprocess.run([*command, "-r", f"{scratch}/root", "-p", prefix], check=True)
-    rattler = re.search(r"py-rattler==[\d.]+", (SOURCES / "LabTools/CondaForge.swift").read_text())[0]
+    rattler = re.search(r"py-rattler==[\d.]+", (SOURCES / "Labs/LabTools/CondaForge.swift").read_text())[0]
     subprocess.run([sys.executable, "-m", "pip", "install", "--quiet", "--target", scratch, rattler], check=True)
     command = [sys.executable, next(SOURCES.glob("Python/*/install.py")), prefix, prefix, f"{scratch}/root", spec]
     subprocess.run(command, env=os.environ | {"PYTHONPATH": scratch}, check=True)

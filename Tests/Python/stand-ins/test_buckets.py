@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from gitops.admission import AUTHORITY_VARIABLES
 
-SOURCES = Path(__file__).parents[2] / "Sources"
+SOURCES = Path(__file__).parents[3] / "Sources"
 KEYS = ("address", "scheme", "host", "port", "name", "accessKey", "secretKey")
 BUCKETS = [
     ("10.77.0.252", "https", "s3.example.org", 443, "copies", "notes", "made-up"),
@@ -21,8 +21,8 @@ AWS = "aws --endpoint-url https://s3.example.org"
 @pytest.fixture(scope="module")
 def run(network, conda):
     """Runs a script with the variables that a pod gets."""
-    server = re.search(r"conda: (\S+)", (SOURCES / "DrillManifest/BucketEntry.swift").read_text())[1]
-    make_venv = ["bash", "Scripts/python-venv.sh", "awscli", "Tests/stand-ins/requirements.txt"]
+    server = re.search(r"conda: (\S+)", (SOURCES / "Formats/DrillManifest/BucketEntry.swift").read_text())[1]
+    make_venv = ["bash", "Scripts/dev/python-venv.sh", "awscli", "Tests/Python/stand-ins/requirements.txt"]
     awscli = subprocess.check_output(make_venv, cwd=SOURCES.parent, text=True).strip()
     network.variables |= dict.fromkeys(AUTHORITY_VARIABLES, f"{network.folder}/ca.pem") | {
         "PATH": f"{conda(server)}:{awscli}/bin:/usr/sbin:/usr/bin",
@@ -34,7 +34,7 @@ def run(network, conda):
     }
     (network.folder / "hosts").write_text("".join(f"{one[0]} {one[2]} {one[4]}.{one[2]}\n" for one in BUCKETS))
     network.run("mount --bind hosts /etc/hosts; ip link add br0 up type bridge; echo text >file")
-    network.serve(f"bash {SOURCES}/LabInfrastructure/Buckets/buckets.sh 100", until="ss -Hltn src 10.77.0.252 | grep .")
+    network.serve(f"bash {SOURCES}/Labs/LabInfrastructure/Buckets/buckets.sh 100", until="ss -Hltn src 10.77.0.252 | grep .")
 
     def output(script, fails=False):
         done = network.call(script)

@@ -1,7 +1,7 @@
 import DrillKit
 import Foundation
 
-/// Uses what Scripts/api-allowed/f6080b7.txt lists through `import DrillKit` alone, as a program of the first release does.
+/// Uses what Scripts/dev/api-allowed/f6080b7.txt lists through `import DrillKit` alone, as a program of the first release does.
 func useMovedNames(plan: DrillPlan, draft: VerdictDraft, roll: SandboxRoll, host: HostReport) async throws
     -> [Any]
 {

@@ -4,6 +4,7 @@ import Judges
 import Surveys
 import Testing
 
+@testable import Apply
 @testable import DrillEngine
 @testable import ManifestRuntime
 

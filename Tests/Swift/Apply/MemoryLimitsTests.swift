@@ -1,5 +1,6 @@
 import Testing
 
+@testable import Apply
 @testable import DrillEngine
 
 struct MemoryLimitsTests {

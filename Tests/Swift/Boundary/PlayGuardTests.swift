@@ -4,7 +4,7 @@ import Testing
 
 /// Runs real plays with the guard inside a sandbox.
 ///
-/// Tests/guard has the ways by which a play could reach prod.
+/// Tests/Python/guard has the ways by which a play could reach prod.
 @Suite("The plays' guard") struct PlayGuardTests {
     static let played = "it was played"
 

@@ -14,6 +14,7 @@ enum PlayPlace: String, CaseIterable, Sendable {
 struct Playing {
     /// The folder of the checkout with the lab's plays.
     static let lab = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+        .deletingLastPathComponent()
         .deletingLastPathComponent().appending(path: "Fixtures/lab").path
 
     /// The guard's collection, where a sandbox has it.

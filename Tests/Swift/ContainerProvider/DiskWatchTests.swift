@@ -6,7 +6,7 @@ import Testing
 
 /// The host's disk is never filled here: the watch is only told that it is.
 ///
-/// `Tests/verdicts` tests `image.disk`.
+/// `Tests/Labs/verdicts` tests `image.disk`.
 @Suite struct DiskWatchTests {
     private final class HostDisk: Sendable {
         let freeMB = Atomic(50_000)

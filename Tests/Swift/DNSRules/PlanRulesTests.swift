@@ -1,9 +1,7 @@
 import Foundation
 import Testing
 
-@testable import LabComponents
-@testable import LabInfrastructure
-@testable import ManifestRuntime
+@testable import DNSRules
 
 /// The rules, on plans of one change each, written by hand.
 struct PlanRulesTests {

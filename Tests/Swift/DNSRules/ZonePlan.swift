@@ -1,6 +1,6 @@
 import Foundation
 
-@testable import ManifestRuntime
+@testable import DNSRules
 
 /// Writes the plan between two zones.
 ///

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import ManifestRuntime
+@testable import DNSRules
 
 /// Resources of a zone that can stop mail, although no record changes.
 struct ZoneSettingsTests {

@@ -2,7 +2,7 @@ import Evidence
 import Foundation
 import Testing
 
-@testable import ManifestRuntime
+@testable import DNSRules
 
 /// What the rules say of the zone that a plan leaves.
 struct ZoneTests {

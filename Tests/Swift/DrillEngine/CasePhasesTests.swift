@@ -48,7 +48,7 @@ struct CasePhasesTests {
 
     @Test func `an older schema warns, and has no second backup and no boot`() async throws {
         let (verdict, done) = try await FakeLab.drill("rm broken cron.service") { scenario, _ in
-            scenario.rules?.areEnforced = false
+            scenario.rules?.schema = .two
         }
         #expect(verdict.result == .passed && done == "backup")
         #expect(verdict.warnings?.first?.hasSuffix("as before: `box: unit cron.service`.") == true)

@@ -5,6 +5,7 @@ import Foundation
 import Judges
 import Ledger
 import Operator
+import Questions
 import Runbooks
 import Surveys
 
@@ -137,7 +138,7 @@ struct FakeLab: SurveyedSystem, Baseline {
         scenario.backup = .init(stores: ["rows"], productionInterval: nil) {
             try await shell("cat rows >copy; echo backup >>done")
         }
-        scenario.rules = RecoveryRules(areEnforced: true)
+        scenario.rules = RecoveryRules(schema: .three)
         return scenario
     }
 
@@ -169,6 +170,12 @@ struct FakeLab: SurveyedSystem, Baseline {
     var manualSteps: ManualSteps { ManualSteps(in: sandbox) { _ in } }
     func operatorRoot(isDrilled: Bool) -> OperatorRoot { OperatorRoot(home: sandbox.shared) }
     func services(since seconds: Double, onlyDeaths: Bool) -> [Service] { [] }
+    func chooseQuestions(by survey: LabSurvey) throws -> (questions: Questionnaire, answers: Answers) {
+        throw NotYet("a fake lab has no clients")
+    }
+    func answers(to questions: Questionnaire, healthyFor seconds: Double?) throws -> Answers {
+        throw NotYet("a fake lab has no clients")
+    }
     func isStillHealthy() async -> Bool { (try? await becomesHealthy(within: .zero)) != nil }
     func status() -> String { "" }
     func baseline() -> any Baseline { self }

@@ -8,11 +8,11 @@ import Testing
 
 @testable import GameDay
 
-/// What a game day asks of the runner, which a closure stands in for; `Tests/verdicts` holds a real one.
+/// What a game day asks of the runner, which a closure stands in for; `Tests/Labs/verdicts` holds a real one.
 final class GameDaySessionTests: Sendable {
     private let root = FileManager.default.temporaryDirectory.appending(path: "gameday-\(UUID().uuidString)")
     private let checkout = Checkout(
-        path: URL(filePath: #filePath).appending(path: "../../..").standardized.path)
+        path: URL(filePath: #filePath).appending(path: "../../../..").standardized.path)
     private let state = GameDayState(binding: GameDayBinding(parts: [:]))
     private let asked = Mutex<[String]>([])
     private var store: EvidenceStore { EvidenceStore(root: root) }

@@ -6,43 +6,49 @@ import Testing
 
 /// Every folder of `Sources/` either outdates verdicts when it changes, or is listed as a bystander.
 @Suite struct MaterialTests {
-    /// The rooms whose code can affect a verdict.
+    /// The folders whose code can affect a verdict: whole layers, and single modules of the others.
     private static let counting = [
-        "Boundary", "CCMark", "CCurl", "CPQ", "DrillKit", "DrillTesting", "EmbedPython", "Evidence", "Ledger",
-        "Machines", "Operator", "ProjectSetup", "Runbooks", "keyless", "ledger-client", "StrictYAML",
-        "DrillManifest",
-        "QEMUProvider", "ContainerProvider", "DrillEngine", "DrillComponents", "DrillRunner", "Surveys",
-        "Basics", "HostDoctor", "Python", "CCrypto", "Judges", "LabTools", "prefetch", "prebuild",
-        "LabInfrastructure", "LabComponents", "ManifestRuntime", "Questions", "JobWatching",
+        "Support", "Python", "Formats", "Sandbox", "Engine", "Labs", "Judging/DNSRules", "Judging/Judges",
+        "Judging/Questions", "Judging/Surveys", "Features/Apply", "Features/DrillRunner",
+        "Features/ProjectSetup",
+        "Programs/DrillTesting", "Programs/prebuild", "Programs/prefetch",
     ]
     private static let lab = ProfileMaterials(profile: "lab", hasManifest: false)
     private static let sources = CorpusEntry.folder.deletingLastPathComponent().deletingLastPathComponent()
+        .deletingLastPathComponent()
         .appending(path: "Sources")
 
-    @Test("A new folder of Sources counts, or is named as a bystander")
-    func everyRoom() throws {
-        let rooms = try FileManager.default.contentsOfDirectory(atPath: Self.sources.path)
-            .filter { !$0.hasPrefix(".") }
-        #expect(Set(rooms).subtracting(Self.counting) == Set(ProfileMaterials.bystanders))
-        for room in rooms {
-            let counts = Material.harness.includes("Sources/\(room)/A.swift", profile: Self.lab)
-            #expect(counts == Self.counting.contains(room), "\(room)")
+    @Test func `a new folder of Sources counts, or is named as a bystander`() throws {
+        let files = try FileManager.default.subpathsOfDirectory(atPath: Self.sources.path).filter {
+            $0.hasSuffix(".swift")
+        }
+        for file in files {
+            let counts = file.lies(in: Self.counting)
+            #expect(counts != file.lies(in: ProfileMaterials.bystanders), "\(file)")
+            let materials: [Material] = [.harness, .drill]
+            #expect(
+                materials.contains { $0.includes("Sources/\(file)", profile: Self.lab) } == counts, "\(file)")
         }
     }
 
-    @Test("No room that counts imports a bystander")
-    func imports() throws {
-        let statement = #/(?m)^(?:public |@testable )*import (\w+)/#
-        let rooms = try FileManager.default.contentsOfDirectory(atPath: Self.sources.path)
-        for room in rooms where Self.counting.contains(room) {
-            let folder = Self.sources.appending(path: room)
-            let files = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
-            for file in files where file.hasSuffix(".swift") {
-                let text = try String(contentsOf: folder.appending(path: file), encoding: .utf8)
-                let imported = text.matches(of: statement).map { String($0.1) }
-                #expect(Set(imported).isDisjoint(with: ProfileMaterials.bystanders), "\(room)/\(file)")
-            }
+    @Test func `no module that counts imports a bystander`() throws {
+        let bystanders = Set(ProfileMaterials.bystanders.compactMap { $0.split(separator: "/").last })
+        let files = try FileManager.default.subpathsOfDirectory(atPath: Self.sources.path)
+        for file in files where file.hasSuffix(".swift") && file.lies(in: Self.counting) {
+            let text = try String(contentsOf: Self.sources.appending(path: file), encoding: .utf8)
+            #expect(
+                bystanders.isDisjoint(with: text.matches(of: #/(?m)^(?:\S+ )*import (\w+)$/#).map(\.1)),
+                "\(file)")
         }
+    }
+
+    @Test(arguments: [
+        ("Gate/A.swift", nil), ("LiveLab/Watch/A.swift", nil), ("drillctl/A.swift", nil),
+        ("DrillEngine/A.swift", Material.harness), ("DrillKit/Experiments/A.swift", .drill),
+    ])
+    func `a commit of 1.7 is read by its own layout`(file: String, material: Material?) {
+        let found = [Material.harness, .drill].filter { $0.includes("Sources/\(file)", profile: Self.lab) }
+        #expect(found == [material].compactMap(\.self))
     }
 
     @Test("A path that only begins alike is no part of it")
@@ -51,9 +57,11 @@ import Testing
         #expect(!Material.plays.includes("Fixtures/lab/plays-old/vault.yml", profile: Self.lab))
         #expect(!Material.plays.includes("Fixtures/cluster/plays/vault.yml", profile: Self.lab))
         #expect(
-            Material.drill.includes("Sources/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab))
+            Material.drill.includes(
+                "Sources/Labs/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab))
         #expect(
-            !Material.harness.includes("Sources/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab)
+            !Material.harness.includes(
+                "Sources/Labs/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab)
         )
     }
 }

@@ -30,7 +30,7 @@ struct AnswersCheckTests {
 
     @Test(arguments: ["books-second-page", "books-long-lock"])
     func `an older schema only warns`(name: String) async throws {
-        let found = try await replay(name) { $0.change?.isEnforced = false }
+        let found = try await replay(name) { $0.change?.schema = .three }
         #expect(found.result == .passed, "\(found.reason)")
         #expect(found.warnings?.contains { $0.hasPrefix("With `schema: 4`, the change would fail") } == true)
     }

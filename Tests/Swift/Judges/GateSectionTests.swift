@@ -8,7 +8,7 @@ struct GateSectionTests {
     private func verdict(link: Bool, healthy: Bool, isEnforced: Bool) throws -> Verdict {
         var record = CaseRecord(Verdict(drill: "Canary", case: "c"))
         record.draft.kind = .gate
-        record.change = ChangeRecord(isEnforced: isEnforced, drills: [:], fileCount: 0)
+        record.change = ChangeRecord(schema: isEnforced ? .four : .three, drills: [:], fileCount: 0)
         record.draft.add(.init(name: "link", holds: link, seen: "the new app"))
         record.gateFindings = GateFindings(in: record)
         record.draft.add(.init(name: "healthy", holds: healthy, seen: "the old app"))

@@ -21,7 +21,7 @@ struct IgnoredFieldsTests {
     ]
 
     private func changes(to objects: IgnoredFields.Objects) throws -> [String] {
-        let file = URL(filePath: #filePath).appending(path: "../../../Fixtures/one-node/parity.yml")
+        let file = URL(filePath: #filePath).appending(path: "../../../../Fixtures/one-node/parity.yml")
             .standardized
         let text = try String(contentsOf: file, encoding: .utf8)
             .replacing(

@@ -29,7 +29,7 @@ struct JobsCheckTests {
 
     @Test(arguments: ["apply-reminders", "apply-yearly-backup", "apply-night-cleaner"])
     func `an older schema only warns`(name: String) async throws {
-        let found = try await replay(name) { $0.change?.isEnforced = false }
+        let found = try await replay(name) { $0.change?.schema = .three }
         #expect(found.result == .passed && found.warns("With `schema: 4`, the change would fail"))
     }
 

@@ -189,14 +189,14 @@ struct ReplayTests {
         ("log-not-seen", "`log deleted` would be unproven"), ("new-key", "`key deleted` would fail"),
     ])
     func `schema 3 only warns of what schema 4 demands`(name: String, words: String) async throws {
-        let found = try await replay(name) { $0.accountsForDamage = false }
+        let found = try await replay(name) { $0.schema = .three }
         #expect(
             found.result == .passed
                 && found.warnings?.first?.hasPrefix("With `schema: 4`, case \(words)") == true)
     }
 
     @Test func `schema 2 only warns of any difference`() async throws {
-        let found = try await replay("sequence-behind") { $0.areEnforced = false }
+        let found = try await replay("sequence-behind") { $0.schema = .two }
         #expect(found.result == .passed)
         #expect(
             found.warnings?.first?.hasPrefix("With `schema: 3`, case `dropped` would fail: db: sequence")

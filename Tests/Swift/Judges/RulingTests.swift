@@ -108,8 +108,8 @@ struct RulingTests {
             survey.history.afterFault.unread = [
                 .timeout(of: "its files", in: "box")
             ]
-            ($0.survey, $0.rules) = (survey, RecoveryRules(areEnforced: true))
-            $0.rules?.accountsForDamage = true
+            ($0.survey, $0.rules) = (survey, RecoveryRules(schema: .three))
+            $0.rules?.schema = .four
         }
         #expect(found.said.hasPrefix("unproven: a reading ran out of time: box: its files"))
     }

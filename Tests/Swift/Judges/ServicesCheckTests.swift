@@ -76,7 +76,7 @@ struct ServicesCheckTests {
         let dead = Self.worker(.died, started: true)
         let declared = try await verdict(nil, dead) { $0.rules?.mayDiffer = [Self.label] }
         #expect(declared.result == .passed && declared.change?.count(of: .declared) == 1)
-        let older = try await verdict(nil, dead) { $0.change?.isEnforced = false }
+        let older = try await verdict(nil, dead) { $0.change?.schema = .three }
         #expect(older.result == .passed && older.warnings?.first?.hasPrefix("With `schema: 4`") == true)
     }
 
@@ -90,7 +90,7 @@ struct ServicesCheckTests {
     @Test func `a recovery fails if a service that it has started is dead`() async throws {
         func recovery(leaving state: ServiceStatus.State) async throws -> Verdict {
             try await verdict(nil, Self.worker(state, started: true), in: "right-database") {
-                $0.rules?.accountsForDamage = true
+                $0.rules?.schema = .four
             }
         }
         let dead = try await recovery(leaving: .died)

@@ -7,7 +7,7 @@ import Testing
 @testable import LabInfrastructure
 @testable import ManifestRuntime
 
-/// How the components for disks, the network and memory are read; `Tests/verdicts` runs them.
+/// How the components for disks, the network and memory are read; `Tests/Labs/verdicts` runs them.
 struct EverydayFaultsTests {
     private func load(_ inject: String) throws -> ManifestCase {
         let fixture = try ProfileFixture()

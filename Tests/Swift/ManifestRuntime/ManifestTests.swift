@@ -148,10 +148,10 @@ struct ManifestTests {
 
     @Test func onlyWhatPlaysCouldReadCostsANewProvisioning() throws {
         let fixture = try ProfileFixture()
-        let lab = ManifestLab(try fixture.load())
+        let lab = ManifestProvisioning(try fixture.load())
         #expect(lab.provisioningInputs.keys.sorted() == ["guard", "profile/hosts.ini", "profile/plays"])
         func settings(_ old: String, _ new: String) throws -> String {
-            ManifestLab(try fixture.load(replacing: old, with: new)).provisioningSettings
+            ManifestProvisioning(try fixture.load(replacing: old, with: new)).provisioningSettings
         }
         #expect(try settings("within: 10s", "within: 20s") == lab.provisioningSettings)
         #expect(try settings("{memory: 2GiB}", "\n    memory: 2GiB # plenty") == lab.provisioningSettings)

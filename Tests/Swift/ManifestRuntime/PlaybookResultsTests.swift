@@ -6,7 +6,7 @@ import Testing
 @testable import LabInfrastructure
 @testable import ManifestRuntime
 
-/// `Tests/guard/test_results.py` shows that the callback writes such files.
+/// `Tests/Python/guard/test_results.py` shows that the callback writes such files.
 struct PlaybookResultsTests {
     private static let file = Data(
         #"""

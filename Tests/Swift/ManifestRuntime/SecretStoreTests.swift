@@ -1,5 +1,5 @@
-import DrillComponents
 import Foundation
+import LabInfrastructure
 import Testing
 
 struct SecretStoreTests {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Operator
 
-/// Follows a runbook's text in a shell that is isolated like those of Tests/isolation.py.
+/// Follows a runbook's text in a shell that is isolated like those of Tests/Support/isolation.py.
 ///
 /// The shell has an empty root, the host's `/usr` read-only, and only a loopback. Of the host's files, it can change only
 /// its own folder.

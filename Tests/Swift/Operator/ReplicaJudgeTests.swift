@@ -31,7 +31,7 @@ struct ReplicaJudgeTests {
         ] as [(String, String, Int32)])
     func namesTheWrongCopiesAndNoOther(_ copies: String, _ wrong: String, _ status: Int32) async throws {
         let tool = URL(filePath: #filePath).deletingLastPathComponent().appending(
-            path: "../../Fixtures/lab/plays/files/lab-replica")
+            path: "../../../Fixtures/lab/plays/files/lab-replica")
         let ended = try await HostCommand.run(
             ["python3", tool.path, "judge", "pi1", "pi2", "pi3"],
             input: Array((copies.replacing(", ", with: "\n") + "\n").utf8), deadline: .seconds(60))

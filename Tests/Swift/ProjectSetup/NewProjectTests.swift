@@ -1,4 +1,3 @@
-import DrillComponents
 import DrillEngine
 import DrillManifest
 import Foundation

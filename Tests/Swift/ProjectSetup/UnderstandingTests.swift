@@ -1,4 +1,3 @@
-import DrillComponents
 import DrillManifest
 import Foundation
 import Runbooks

@@ -1,7 +1,7 @@
-import DrillComponents
 import DrillManifest
 import Foundation
 import Machines
+import ManifestRuntime
 import ProjectSetup
 import Testing
 

@@ -1,6 +1,6 @@
-import DrillComponents
 import DrillManifest
 import Foundation
+import LabInfrastructure
 import ProjectSetup
 import Testing
 

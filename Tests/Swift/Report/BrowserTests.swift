@@ -16,7 +16,7 @@ import Testing
 
     init() throws { fixture = try FixtureStore() }
 
-    /// What Scripts/report-look.py saw at one width in one scheme.
+    /// What Scripts/dev/report-look.py saw at one width in one scheme.
     struct Look: Decodable {
         struct Follow: Decodable {
             var open: Bool
@@ -51,7 +51,7 @@ import Testing
         try fixture.html().write(toFile: page, atomically: true, encoding: .utf8)
         let named = ProcessInfo.processInfo.environment["REPORT_PICTURES"] ?? ""
         let script = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../Scripts/report-look.py").standardizedFileURL.path
+            .appending(path: "../../../Scripts/dev/report-look.py").standardizedFileURL.path
         let ended = try await Subprocess.run(
             .name("python3"),
             arguments: [script, page, named.isEmpty ? "\(fixture.root.path)/pictures" : named],

@@ -4,7 +4,7 @@ import Testing
 
 /// Runbooks in their authors' own words, in a lab whose machines have ordinary words as names.
 struct OwnWordsTests {
-    private static let lab = KnownLab(
+    private static let lab = LabFacts(
         machines: [
             "store": "store", "store.lab.example": "store", "file-safe": "file-safe",
             "your-server": "your-server",

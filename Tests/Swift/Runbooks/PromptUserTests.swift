@@ -6,7 +6,7 @@ struct PromptUserTests {
     private func session(_ lines: String..., settings: String = "") throws -> Wild {
         try Wild(
             "```console\n\(lines.joined(separator: "\n"))\n```", "\(Wild.wide)\n\(settings)",
-            lab: KnownLab(users: ["ubuntu"]))
+            lab: LabFacts(users: ["ubuntu"]))
     }
 
     @Test func `a user without the operator's key is reached with sudo`() throws {

@@ -15,7 +15,7 @@ struct Wild {
     var profile = CheckedProfile()
 
     /// Puts the text under the section's heading, unless it is to be the whole file.
-    init(_ body: String, _ settings: String = "", isWhole: Bool = false, lab: KnownLab = KnownLab()) throws {
+    init(_ body: String, _ settings: String = "", isWhole: Bool = false, lab: LabFacts = LabFacts()) throws {
         text = (isWhole ? "" : "## Vault is sealed\n\n") + body + "\n"
         var decoded = try RunbookSettings(YAMLNode(parsing: settings, file: "profile.yml"))
         decoded.lab = lab

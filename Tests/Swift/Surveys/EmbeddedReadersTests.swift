@@ -5,7 +5,7 @@ import Testing
 struct EmbeddedReadersTests {
     @Test func eachFileIsEmbeddedByteForByte() throws {
         let folder = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../Sources/Python/survey").standardized
+            .appending(path: "../../../Sources/Python/survey").standardized
         let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
             .filter { $0 != "__pycache__" }
         #expect(names.count == SurveyRequest.modules.count)

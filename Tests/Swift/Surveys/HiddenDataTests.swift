@@ -4,7 +4,7 @@ import Testing
 
 /// Which containers must still see which data.
 ///
-/// Tests/readers/test_views.py has real mounts.
+/// Tests/Python/readers/test_views.py has real mounts.
 struct HiddenDataTests {
     private typealias Item = LabSurvey.Item
 

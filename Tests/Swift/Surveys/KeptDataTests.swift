@@ -2,7 +2,7 @@ import Testing
 
 @testable import Surveys
 
-/// What a change may do to data, beyond what the recordings of Tests/Judges show.
+/// What a change may do to data, beyond what the recordings of Tests/Swift/Judges show.
 struct KeptDataTests {
     private typealias Item = LabSurvey.Item
     private static let null = Cells.null

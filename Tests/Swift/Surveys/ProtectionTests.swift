@@ -2,7 +2,7 @@ import Testing
 
 @testable import Surveys
 
-/// How the facts that Tests/readers/test_protection.py gets from real servers are judged.
+/// How the facts that Tests/Python/readers/test_protection.py gets from real servers are judged.
 struct ProtectionTests {
     private func lab(_ about: [String: String]) -> LabSurvey {
         var server = LabSurvey.Item(.server, "PostgreSQL", in: "db")

@@ -3,7 +3,7 @@ import Testing
 /// Evidence into which 1.6.0 has written a customer's name, because `drills.backupOutput` was set.
 @Suite struct BackupOutputTests {
     private static let marker = "Zaphod"
-    private static let unpack = "tar -xf \(Program.checkout)/Tests/released/backup-output.tar.gz"
+    private static let unpack = "tar -xf \(Program.checkout)/Tests/Released/backup-output.tar.gz"
 
     private func hasMarker(inRepository path: String, of laptop: Laptop) async throws -> Bool {
         let search = "git -C \(path) cat-file --batch-all-objects --batch | grep -ac \(Self.marker) || true"

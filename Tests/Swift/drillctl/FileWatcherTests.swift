@@ -1,8 +1,6 @@
 import Foundation
 import Testing
 
-@testable import LiveLab
-
 /// Which saves the watcher finds, however an editor writes them.
 @Suite struct FileWatcherTests {
     private let program: Program

@@ -37,7 +37,7 @@ import Testing
                 printf '%s\n' 'Package: aa' 'Version: 1' "Architecture: ${name/own/$(dpkg --print-architecture)}" >deb/DEBIAN/control
                 dpkg-deb --build deb $name.deb &>/dev/null
             done
-            python3 \#(Program.checkout)/Tests/forge/serve.py bash -eo pipefail job.sh || true
+            python3 \#(Program.checkout)/Tests/Support/forge/serve.py bash -eo pipefail job.sh || true
             [ ! -e leaked ]
             """#, says: words)
     }

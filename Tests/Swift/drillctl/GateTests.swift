@@ -12,7 +12,7 @@ import Testing
                 "Fixtures/lab/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
                 "Fixtures/lab/plays/vault.yml": "- hosts: vault\n",
                 ".gate/policy.yml": try String(
-                    contentsOfFile: "\(Program.checkout)/Tests/Gate/Law/policy.yml", encoding: .utf8),
+                    contentsOfFile: "\(Program.checkout)/Tests/Swift/Gate/Law/policy.yml", encoding: .utf8),
             ], copying: [".gate/rules.yml", "Fixtures/lab/parity.yml"])
     }
 

@@ -88,7 +88,7 @@ import Testing
     @Test func `a branch that an earlier release wrote is read and continued`() async throws {
         let source = Laptop(shop: try ShopSite(), name: "checkout")
         try await source.sh(
-            "git clone --bare -b main \(Program.checkout)/Tests/released/signed-shop.bundle ../server.git")
+            "git clone --bare -b main \(Program.checkout)/Tests/Released/signed-shop.bundle ../server.git")
         let one = try await source.clone("one")
         try await one.sh(
             """

@@ -71,7 +71,7 @@ import Testing
         try place.edit("Fixtures/cluster/repositories/erp/values.yaml")
         #expect(try await ask("--class", "gitops").required == ["lab DiskTrouble"] + Self.clusterDrills)
         try place.site.git("tag", "--force", "base")
-        try place.edit("Sources/DrillEngine/Engine.swift")
+        try place.edit("Sources/Engine/DrillEngine/Engine.swift")
         try place.drill("cluster")
         let answer = try await ask()
         #expect(answer.required == ["lab DiskTrouble"] + Self.clusterDrills)

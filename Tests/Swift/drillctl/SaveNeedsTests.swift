@@ -1,10 +1,8 @@
-import DrillComponents
 import DrillKit
 import Foundation
+import ManifestRuntime
 import Runbooks
 import Testing
-
-@testable import LiveLab
 
 /// What a save needs, in a copy of profile `cluster`.
 @Suite struct SaveNeedsTests {

@@ -3,7 +3,7 @@ import DrillKit
 import Synchronization
 import Testing
 
-@testable import LiveLab
+@testable import Watch
 
 /// What is applied and said when saves follow each other, against a lab that only records.
 @Suite(.timeLimit(.minutes(2))) struct SaveQueueTests {

@@ -17,7 +17,7 @@ import Testing
         }
         var files = [
             "log": log, "events": ([test] + stream).joined(separator: "\n") + "\n",
-            "Scripts/wall-proof.py": "#!/bin/sh\necho proof\n",
+            "Scripts/dev/wall-proof.py": "#!/bin/sh\necho proof\n",
             "bin/swift": """
             #!/bin/sh
             while [ "$1" != --event-stream-output-path ]; do shift; done
@@ -25,7 +25,7 @@ import Testing
             cat log; exit \(status)
             """,
         ]
-        for script in ["Scripts/test.sh", "Scripts/test-output.py", "Tests/swift/slow.txt"] {
+        for script in ["Scripts/test.sh", "Scripts/dev/test-output.py", "Tests/Labs/slow-suites/slow.txt"] {
             files[script] = try String(contentsOfFile: "\(Program.checkout)/\(script)", encoding: .utf8)
         }
         try program.write(files)

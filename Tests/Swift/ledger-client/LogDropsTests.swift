@@ -11,7 +11,7 @@ struct LogDropsTests {
     /// Runs the tool on a folder of the log, as the runbook does.
     private func drops(in folder: String) async throws -> (times: [Substring], status: Int32) {
         let tool = URL(filePath: #filePath).deletingLastPathComponent().appending(
-            path: "../../Fixtures/lab/plays/files/lab-drops")
+            path: "../../../Fixtures/lab/plays/files/lab-drops")
         let ended = try await HostCommand.run(["sh", tool.path, folder], deadline: .seconds(120))
         return (ended.text.split(separator: "\n"), ended.exit)
     }

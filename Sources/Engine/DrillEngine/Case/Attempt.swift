@@ -6,7 +6,7 @@ import Runbooks
 
 /// One pass through the phases in one sandbox, with a verdict that is not written yet.
 struct Attempt: Sendable {
-    private let lab: CaseLab
+    private let lab: CaseContext
     private(set) var record: CaseRecord
     var verdict: Verdict
     /// The machines' logs, which are only read if the case has not passed.
@@ -64,8 +64,8 @@ struct Attempt: Sendable {
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws {
         // A fault that strikes twice has two rounds. Only the second is judged.
-        let round: CaseLab.Round = plan.variant?.kind == .struckTwice ? .second : .only
-        var lab = try CaseLab(plan.label, on: system, draft: draft, round: round, after: earlier)
+        let round: CaseContext.Round = plan.variant?.kind == .struckTwice ? .second : .only
+        var lab = try CaseContext(plan.label, on: system, draft: draft, round: round, after: earlier)
         lab.quietRuns = draft.quietRuns(plan)
         let drill = CaseRun(plan, in: lab)
         try await self.init(with: drill.runner) { try await body(drill) }
@@ -131,9 +131,9 @@ struct Attempt: Sendable {
 
     /// Replaces a long reason with its brief form, and writes the full reason to the journal.
     ///
-    /// This is only done for a lab that a manifest describes (a `ProbedSystem`). Other labs keep the long reason.
+    /// This is only done for a lab that a manifest describes. Other labs keep the long reason.
     private func shortenReason(of verdict: inout Verdict) {
-        guard lab.system is any ProbedSystem else { return }
+        guard lab.system.surveyed != nil else { return }
         let journal = evidence.journal
         // Remove secrets first, because shortening could cut one in half.
         guard let full = verdict.explanation?.map(journal.redact), full.brief != full else { return }

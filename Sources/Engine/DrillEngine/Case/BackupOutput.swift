@@ -7,7 +7,7 @@ import Synchronization
 /// Receives output that must stay out of the evidence, because it may quote data from a backup of production.
 ///
 /// If the operator asked for this output, it goes to the terminal and to a private file. Otherwise it is dropped.
-final class BackupOutput: Sendable {
+package final class BackupOutput: Sendable {
     private let evidence: EvidenceCase
     private let title: String
     private let file = Mutex<FileHandle?>(nil)
@@ -53,13 +53,13 @@ final class BackupOutput: Sendable {
     }
 
     /// Saves a text, and prints it with `--verbose`.
-    func add(_ text: String) {
+    package func add(_ text: String) {
         guard isWanted else { return }
         Reporter.shared.quote(save(text), of: title)
     }
 
     /// Saves an error, and prints it.
-    func show(_ text: String) {
+    package func show(_ text: String) {
         guard isWanted else { return }
         for line in save(text).split(whereSeparator: \.isNewline) {
             Reporter.shared.tell("\(title): | \(line)")

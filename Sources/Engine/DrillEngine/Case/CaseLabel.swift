@@ -1,15 +1,15 @@
-import Evidence
+package import Evidence
 
 /// The names that identify a case in progress messages and in its verdict.
 ///
 /// An applied change and a `FidelityGate` (a check that the lab is like production) have such a label too.
-struct CaseLabel: Sendable {
-    let drill: String
-    let name: String
+package struct CaseLabel: Sendable {
+    package let drill: String
+    package let name: String
     /// The name in progress messages.
     let title: String
     /// Reports a line of progress.
-    let say: @Sendable (String) -> Void
+    package let say: @Sendable (String) -> Void
     /// Returns a copy of a verdict with the fields that identify this case.
     let naming: @Sendable (Verdict) -> Verdict
 }
@@ -18,7 +18,8 @@ extension CaseLabel {
     /// Makes the label for something that is not a drill, such as an applied change.
     ///
     /// The verdict shows `drill` as its drill, and `name` as its case. Progress messages show only `drill`.
-    init(_ kind: Verdict.Kind, drill: String, name: String, say: @escaping @Sendable (String) -> Void) {
+    package init(_ kind: Verdict.Kind, drill: String, name: String, say: @escaping @Sendable (String) -> Void)
+    {
         self.init(drill: drill, name: name, title: drill, say: say) { blank in
             var verdict = blank
             verdict.kind = kind
@@ -32,7 +33,7 @@ extension CaseLabel {
     /// Makes the label of a change that is applied to the lab of the commit `base`.
     ///
     /// If the change runs in a harder variant, such as "applied twice", the title and the verdict name that variant.
-    init(_ changeCase: ChangeCase, base: String, say: @escaping @Sendable (String) -> Void) {
+    package init(_ changeCase: ChangeCase, base: String, say: @escaping @Sendable (String) -> Void) {
         let plain = CaseLabel(.apply, drill: Verdict.applySuite, name: changeCase.name, say: say)
         let title = changeCase.variant?.name(of: plain.title) ?? plain.title
         self.init(drill: plain.drill, name: plain.name, title: title, say: say) { blank in

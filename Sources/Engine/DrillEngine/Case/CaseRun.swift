@@ -17,7 +17,7 @@ public actor CaseRun {
     /// The fault that was passed to `inject(_:)`, which later phases need too.
     private var fault: (any FaultInjector)?
 
-    init(_ plan: DrillPlan, in lab: CaseLab) {
+    init(_ plan: DrillPlan, in lab: CaseContext) {
         self.plan = plan
         runner = PhaseRunner(in: lab, beginningWith: plan.completing(lab.newRecord))
     }

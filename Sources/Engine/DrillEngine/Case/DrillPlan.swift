@@ -74,7 +74,9 @@ public struct DrillPlan: Sendable {
         return "\(drill) / \(caseName)" + suffix
     }
 
-    var label: CaseLabel { CaseLabel(drill: drill, name: caseName, title: title, say: say, naming: naming) }
+    package var label: CaseLabel {
+        CaseLabel(drill: drill, name: caseName, title: title, say: say, naming: naming)
+    }
 
     /// Returns a copy of the verdict with this plan's details filled in, such as the name, section and budget.
     func naming(_ blank: Verdict) -> Verdict {

@@ -2,7 +2,7 @@ import Foundation
 import Synchronization
 
 /// Notices writes to a folder, which is far cheaper than reading its files again.
-final class FolderChanges: Sendable {
+package final class FolderChanges: Sendable {
     private let folder: String
     private let lastDates: Mutex<[String: Date]>
 
@@ -12,7 +12,7 @@ final class FolderChanges: Sendable {
     }
 
     /// Whether a file has been written, added or removed since this was last asked.
-    func hasChanged() -> Bool {
+    package func hasChanged() -> Bool {
         let now = Self.dates(in: folder)
         return lastDates.withLock { dates in
             let previous = exchange(&dates, with: now)

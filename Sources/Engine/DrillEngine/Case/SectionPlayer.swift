@@ -184,9 +184,9 @@ struct SectionPlayer: Sendable {
 
     /// Whether the last step was stopped because it ran longer than the drill's `stepTimeout`.
     ///
-    /// That setting is in the manifest. So the result is false unless a manifest describes the lab (a `ProbedSystem`).
+    /// That setting is in the manifest. So the result is false unless a manifest describes the lab.
     private func hasHitStepTimeout(_ outcome: SectionOutcome) -> Bool {
-        outcome.steps.last?.hasExpired == true && system is any ProbedSystem
+        outcome.steps.last?.hasExpired == true && system.surveyed != nil
     }
 }
 

@@ -1,5 +1,5 @@
 package import Evidence
-import Judges
+package import Judges
 package import Operator
 package import Runbooks
 
@@ -7,9 +7,9 @@ package import Runbooks
 ///
 /// It is used to judge an applied change, and to check that a lab is like production (``FidelityGate``).
 package struct CheckRun: Sendable {
-    let runner: PhaseRunner
+    package let runner: PhaseRunner
 
-    private var lab: CaseLab { runner.lab }
+    private var lab: CaseContext { runner.lab }
 
     /// Runs the checks in `body`, and writes the verdict even if `body` throws.
     ///
@@ -19,13 +19,13 @@ package struct CheckRun: Sendable {
     ///   - round: Usually `.only`. If a drill first prepares the lab, that drill is the first round, and the checks are
     ///     the `.second`.
     ///   - hasClients: Whether clients will write to the lab's stores, although the case may be a fidelity gate.
-    static func run(
+    package static func run(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
-        quietRuns: QuietRuns? = nil, recordings: String? = nil, round: CaseLab.Round = .only,
+        quietRuns: QuietRuns? = nil, recordings: String? = nil, round: CaseContext.Round = .only,
         hasClients: Bool = false,
         _ body: @Sendable (CheckRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        var lab = try CaseLab(label, on: system, draft: draft, round: round, hasClients: hasClients)
+        var lab = try CaseContext(label, on: system, draft: draft, round: round, hasClients: hasClients)
         lab.quietRuns = quietRuns
         let run = CheckRun(runner: PhaseRunner(in: lab, beginningWith: lab.newRecord))
         let attempt = try await Attempt(with: run.runner) { try await body(run) }
@@ -51,7 +51,7 @@ package struct CheckRun: Sendable {
     package var observed: [ParityObservation] { lab.draft.run.record.observed }
 
     /// Whether all checks so far have succeeded.
-    var holds: Bool { get async { await runner.record.holds } }
+    package var holds: Bool { get async { await runner.record.holds } }
 
     /// Adds the result of one check to the verdict, and prints it; `seen` is what the check has observed.
     package func record(_ name: String, holds: Bool, seen: String) async {
@@ -92,9 +92,9 @@ package struct CheckRun: Sendable {
     package func say(_ line: String) { lab.say(line) }
 }
 
-extension CaseLab {
+extension CaseContext {
     /// Adds the result of a check to the record's verdict, and prints it.
-    func addCheck(_ check: Verdict.Check, to record: inout CaseRecord) {
+    package func addCheck(_ check: Verdict.Check, to record: inout CaseRecord) {
         record.draft.add(check)
         report(check)
     }

@@ -9,9 +9,9 @@ public struct FidelityGate: Sendable, CustomStringConvertible {
     /// One sentence that says what this check proves about the lab.
     public let summary: String
     let judgesDrift: Bool
-    let check: @Sendable (CheckRun) async throws -> Void
-    /// If ``check`` changes the lab, this describes that change, and the profile as its base.
-    package var change: (@Sendable (DrillEnvironment) -> (change: any AppliedChange, base: any Profile))?
+    package let check: @Sendable (CheckRun) async throws -> Void
+    /// The title of the section with which ``check`` changes the lab; nil if it changes nothing.
+    package var changingSection: String?
 
     /// Creates a check that a healthy lab is enough like production.
     ///
@@ -41,20 +41,14 @@ extension DrillFixture {
         var fixture = self
         // Read the software versions from the machines again. Cached versions could hide a difference from production.
         fixture.observesAgain = true
-        if let made = gate.change?(environment), let jobs = environment.jobs {
-            let changeRun = try ChangeRun(
-                made.change, madeBy: GateSteps(check: gate.check), on: fixture.with(profile: made.base),
-                jobs: jobs, label: label)
-            return try await changeRun.ending(labelled: label, in: run)
-        }
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
             // Normally nothing runs in a lab that differs from its description in `parity.yml` ("drift"). A check whose
             // purpose is to report those differences must still run.
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
-            if gate.change != nil {
+            if gate.changingSection != nil {
                 draft.verdict.warn(
-                    "This environment cannot run the lab's jobs, so no harm to the lab was looked for.")
+                    "No harm to the lab was looked for. `drillctl run` and `check(_:)` do that.")
             }
             return try await CheckRun.run(
                 label, on: environment.profile.system(in: sandbox), draft: draft, gate.check)
@@ -62,7 +56,7 @@ extension DrillFixture {
     }
 
     /// The same checkpoint and evidence, with another description of the lab.
-    private func with(profile: any Profile) throws -> DrillFixture {
+    package func with(profile: any Profile) throws -> DrillFixture {
         var other = try DrillEnvironment(
             checkout: environment.checkout, profile: profile, provider: environment.provider,
             say: environment.say)

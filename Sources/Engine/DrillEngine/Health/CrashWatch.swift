@@ -1,5 +1,5 @@
 import Boundary
-import Evidence
+package import Evidence
 import Judges
 import Machines
 
@@ -106,11 +106,11 @@ extension [Service] {
     }
 }
 
-extension ProbedSystem {
+extension SurveyedSystem {
     /// Reads the services, with their crashes since `moment`, which is in seconds since the start of the case.
     ///
     /// A busy machine may not answer, so the reading is retried for a while.
-    func services(since moment: Double, in journal: Journal) async throws -> [Service] {
+    package func services(since moment: Double, in journal: Journal) async throws -> [Service] {
         do {
             return try await eventually(
                 "their states can be read", within: .seconds(45) * sandbox.provider.slowdown,

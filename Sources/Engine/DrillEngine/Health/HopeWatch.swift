@@ -9,7 +9,7 @@ package struct HopeWatch: Sendable {
     /// A service that has died this many times is in a crash loop.
     private static let deathsOfALoop = 3
 
-    private let system: any ProbedSystem
+    private let system: any SurveyedSystem
     /// The names of the services that kept dying before the change.
     private let ignored: Set<String>
     /// How many seconds all other services must have run before a crashing service counts as broken.
@@ -24,7 +24,7 @@ package struct HopeWatch: Sendable {
     private let earlierSeconds: Double
 
     package init(
-        of system: any ProbedSystem, ignoring ignored: Set<String>, calmSeconds: Double = 30,
+        of system: any SurveyedSystem, ignoring ignored: Set<String>, calmSeconds: Double = 30,
         neededUnits: Set<String> = [], earlierSeconds: Double = 0
     ) {
         self.system = system
@@ -78,7 +78,7 @@ package struct HopeWatch: Sendable {
     /// Returns the services that stay broken from the reading `earlier` to the reading `services`.
     ///
     /// A service is broken if it keeps crashing. A `needed` service is also broken if it stays down.
-    static func broken(
+    package static func broken(
         among services: [Service], after earlier: [Service], calmSeconds: Double, needed: Set<String>
     )
         -> [Service]

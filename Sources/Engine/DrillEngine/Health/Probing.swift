@@ -1,17 +1,17 @@
 import Evidence
-import Judges
+package import Judges
 import Synchronization
 
 /// Runs a lab's probes repeatedly in the background, from the fault until the lab is healthy, to measure outages.
-final class Probing: Sendable {
+package final class Probing: Sendable {
     private let task = Mutex<Task<[ProbeFailure], Never>?>(nil)
     private let isFaultConfirmed = Atomic(false)
 
     /// Starts the lab's probes in the background, unless they are already running.
     ///
     /// - Parameter judged: The names of the probes that can fail the case. Their outages are measured exactly.
-    func start(in lab: CaseLab, judging judged: Set<String> = []) {
-        guard let system = lab.system as? any ProbedSystem else { return }
+    package func start(in lab: CaseContext, judging judged: Set<String> = []) {
+        guard let system = lab.system.surveyed else { return }
         let shortestPause = Double(lab.slowdown)
         isFaultConfirmed.store(false, ordering: .relaxed)
         let monitor = ProbeMonitor(
@@ -25,7 +25,7 @@ final class Probing: Sendable {
     func faultIsConfirmed() { isFaultConfirmed.store(true, ordering: .relaxed) }
 
     /// Stops the probes, and records for how long each of them has failed.
-    func stop(in lab: CaseLab, _ record: inout CaseRecord) async {
+    package func stop(in lab: CaseContext, _ record: inout CaseRecord) async {
         guard let task = task.withLock({ $0.take() }) else { return }
         task.cancel()
         let failures = await task.value.map { failure in

@@ -2,7 +2,7 @@ import Basics
 import Evidence
 import Judges
 
-extension CaseLab {
+extension CaseContext {
     /// Returns the statuses of some services for the record, each dead one with its own last error.
     ///
     /// - Parameters:
@@ -26,7 +26,7 @@ extension CaseLab {
     ///
     /// A service that the boot has started for the first time must run for 30 s, as it must after a change.
     func recordServices(afterBootAt moment: Double, in record: inout CaseRecord) async throws {
-        guard let system = system as? any ProbedSystem, let earlier = record.survey?.services?.after else {
+        guard let system = system.surveyed, let earlier = record.survey?.services?.after else {
             return
         }
         let known = Set(earlier.map(\.label))

@@ -4,7 +4,7 @@ import Synchronization
 
 /// The progress and the error of the last attempt to build a lab on this host.
 package final class BuildLog: Sendable {
-    let path: String
+    package let path: String
     /// The lines that this build has logged; nil after the log is closed.
     private let lines = Mutex<[String]?>([])
 

@@ -1,7 +1,7 @@
 import Machines
 import Surveys
 
-/// A survey of a spare sandbox, taken while that sandbox still waits for a case (see ``SpareLab``).
+/// A survey of a spare sandbox, taken while that sandbox still waits for a case (see ``SpareSandbox``).
 ///
 /// The case that gets the sandbox can use this survey as its first one, and so injects its fault sooner.
 struct EarlyReading: Sendable {
@@ -12,7 +12,7 @@ struct EarlyReading: Sendable {
 
     /// Surveys a sandbox; returns nil if its lab does not support surveys.
     init?(of sandbox: Sandbox, profile: any Profile) async throws {
-        guard let system = try profile.system(in: sandbox) as? any SurveyedSystem else { return nil }
+        guard let system = try profile.system(in: sandbox).surveyed else { return nil }
         inputs = try Self.inputs(of: profile)
         survey = try await system.settledSurvey()
     }
@@ -25,9 +25,7 @@ struct EarlyReading: Sendable {
     /// Returns a digest of the profile's settings that decide what a survey reads.
     private static func inputs(of profile: any Profile) throws -> String {
         var key = CacheKey()
-        if let surveyedProfile = profile as? any SurveyedProfile {
-            try surveyedProfile.addSurveyInputs(to: &key, withBackupOf: nil)
-        }
+        try profile.abilities.addSurveyInputs(&key, nil)
         return key.digest
     }
 }

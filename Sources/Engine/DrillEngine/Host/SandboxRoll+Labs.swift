@@ -18,7 +18,7 @@ extension SandboxRoll {
 
     /// Returns the sandbox that was kept after a failed build of this profile; nil if there is none.
     package func keptLab(of profile: any Profile) -> Entry? {
-        labs.first { $0.keptLab == KeptLab(of: profile) }
+        labs.first { $0.keptLab == FailedBuildMark(of: profile) }
     }
 
     /// Finds a sandbox as `open(_:)` does, for a person who is about to run commands in it.

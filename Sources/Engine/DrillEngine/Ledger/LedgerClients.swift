@@ -13,9 +13,9 @@ import Synchronization
 /// running lab.
 package final class LedgerClients: Sendable {
     /// The names of the stores that the clients write to.
-    let stores: [String]
+    package let stores: [String]
     /// The file in which the clients record their writes.
-    let journal: URL
+    package let journal: URL
     private let namespace: Namespace
     private let process = Mutex<NamespaceProcess?>(nil)
 
@@ -33,7 +33,7 @@ package final class LedgerClients: Sendable {
     ///
     /// - Parameter round: `.only` for an ordinary case. The variant "struck twice" breaks and recovers the lab twice,
     ///   in the rounds `.first` and `.second`. Only the second round's writes are saved as evidence and read back.
-    convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseLab.Round)
+    convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseContext.Round)
         throws
     {
         let evidenceFile = evidence.folder.appending(path: CaseFiles.ledger)
@@ -168,7 +168,7 @@ package final class LedgerClients: Sendable {
     /// - Parameters:
     ///   - moment: Seconds since the start of the case.
     ///   - chosen: The stores to wait for; nil for all.
-    func getThrough(since moment: Double, to chosen: Set<String>? = nil) async throws {
+    package func getThrough(since moment: Double, to chosen: Set<String>? = nil) async throws {
         try prompt(since: moment)
         var awaited = stores
         if let chosen { awaited = stores.filter(chosen.contains) }

@@ -1,5 +1,6 @@
-import Evidence
-import Judges
+import DrillManifest
+package import Evidence
+package import Judges
 import Questions
 import Surveys
 
@@ -7,25 +8,30 @@ import Surveys
 ///
 /// A request may change data, such as a visit counter, and a survey would report that as a difference. So requests that
 /// may change data are only sent after the last survey.
-struct Ask: Phase {
-    let cause = Verdict.Cause.answers
+package struct Ask: Phase {
+    package let cause = Verdict.Cause.answers
     /// The requests to send, each with the answer of the unchanged lab; a failure if those answers could not be read.
-    let base: Result<Specification, Objection>
+    package let base: Result<Specification, Objection>
     /// Whether this phase runs before the case's last survey.
     ///
     /// An early phase sends its requests only if they are known to change no data, because the survey would report the
     /// change.
     var isEarly = false
 
+    package init(base: Result<Specification, Objection>, isEarly: Bool = false) {
+        self.base = base
+        self.isEarly = isEarly
+    }
+
     /// Whether this phase still runs after the change has failed a check, to show which requests are broken.
     ///
     /// A case may have an early and a final `Ask` phase. Only the final one runs after a failure.
-    var explainsFailure: Bool { !isEarly }
+    package var explainsFailure: Bool { !isEarly }
 
     /// Sends client requests to the lab, and records the answers for a comparison with those of the unchanged lab.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // A survey begins only when the lab is healthy, so the lab has been healthy since the last one began.
-        guard let system = lab.system as? any QuestionedSystem,
+        guard let system = lab.system.surveyed,
             let healthySince = record.survey?.lastReadingBegan
         else { return }
         // A request may change data, such as a visit counter. A later survey would report that as damage.
@@ -34,8 +40,8 @@ struct Ask: Phase {
         let isAfterBoot = record.hasRestarted
         let hasAlreadyAsked = record.answers?.rounds.last?.isAfterBoot == isAfterBoot
         guard !hasAlreadyAsked else { return }
-        // `doubting` catches an error of this block, and records it as a reason for the verdict `unproven`.
-        try await record.doubting(cause, "it is not known whether the lab answers as before") { record in
+        try await record.unprovenIfThrowing(cause, "it is not known whether the lab answers as before") {
+            record in
             let base = try base.get()
             var answersRecord = record.answers ?? AnswersRecord(base: base.answers)
             let shouldWaitFor = ruleForWaiting(comparedWith: base, record)
@@ -85,9 +91,9 @@ struct AskAfterRecovery: Phase {
     let cause = Verdict.Cause.answers
 
     /// Compares the lab's answers with those of a healthy lab, if the recovery has changed settings or permissions.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, rules.areEnforced, record.surveysData,
-            lab.system is any QuestionedSystem,
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        guard let rules = record.rules, rules.schema.judgesBySurvey, record.surveysData,
+            lab.system.surveyed != nil,
             let quietRuns = lab.quietRuns, let survey = record.survey
         else { return }
         let mayAnswerDifferently = survey.hasOtherSetUp(by: rules) || survey.hasOtherPermissions(by: rules)
@@ -98,8 +104,7 @@ struct AskAfterRecovery: Phase {
         try await Ask(base: base).run(in: lab, &record)
         // If `Ask` could not get the lab's answers, it has added a reason for the verdict `unproven` (a doubt).
         // Manifests with a `schema` below 4 have milder rules, under which that is only a note.
-        let hasSchema4OrHigher = rules.accountsForDamage
-        if !hasSchema4OrHigher { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
+        if !rules.schema.accountsForDamage { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
     }
 
     /// Turns each doubt that was added after `earlierDoubts` into a note.
@@ -118,7 +123,7 @@ extension Result<Specification, Objection> {
     /// Runs `ask`, which sends client requests to the unchanged lab, and returns the requests with their answers.
     ///
     /// An error becomes `.failure`, so that the other checks can go on.
-    static func ofBase(_ ask: () async throws -> Specification) async throws -> Self {
+    package static func ofBase(_ ask: () async throws -> Specification) async throws -> Self {
         do { return .success(try await ask()) } catch  where !Task.isCancelled {
             return .failure(.unproven(.answers, "the healthy lab could not be asked: \(error)"))
         }

@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Judges
 
@@ -7,12 +8,11 @@ struct BackUpAgain: Phase {
     let backup: Scenario.Backup?
 
     /// Takes the case's backup again after the recovery, and fails the case if that does not work.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // If the manifest has `schema: 3` or higher, the backup must still work after a recovery.
-        let hasSchema3OrHigher = record.rules?.areEnforced == true
         // In the variant "struck twice", the second recovery needs a new backup, whatever the schema is.
         let isBeforeSecondFault = lab.round == .first
-        guard let backup, hasSchema3OrHigher || isBeforeSecondFault else { return }
+        guard let backup, record.rules?.schema.judgesBySurvey == true || isBeforeSecondFault else { return }
         lab.say("taking the backup again")
         let began = lab.now
         let name = "backup after the recovery"

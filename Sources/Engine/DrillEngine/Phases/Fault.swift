@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Foundation
 import Judges
@@ -17,7 +18,7 @@ struct Inject: Phase {
     ///
     /// Some cases inject a second fault during the recovery (`isRelapse`). It does not change the recorded time of the
     /// fault, so the recovery time still counts from the first one.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         if isRelapse {
             try await inject(loggingLabStateAs: "the middle of the recovery", in: lab, &record)
             // The first fault has already recorded the losses that the backup and the case allow. Add only the loss
@@ -44,7 +45,7 @@ struct Inject: Phase {
     ///
     /// - Parameter state: What the lab was doing before the fault, such as "steady state". It is only used in the log.
     @discardableResult
-    private func inject(loggingLabStateAs state: String, in lab: CaseLab, _ record: inout CaseRecord)
+    private func inject(loggingLabStateAs state: String, in lab: CaseContext, _ record: inout CaseRecord)
         async throws -> Double
     {
         let name = "\(fault.kind) on \(fault.target)"
@@ -91,7 +92,7 @@ struct Confirm: Phase {
     ///
     /// For a second fault during the recovery (`isRelapse`), the confirmation is only logged. The record keeps the
     /// details of the first fault.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let seen = try await provingNothing(.notConfirmed, "the fault was not confirmed") {
             try await fault.confirm()
         }
@@ -102,17 +103,19 @@ struct Confirm: Phase {
         guard !isRelapse else { return }
         record.confirmed = moment
         record.draft.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
-        await (fault as? any RecheckedFault)?.didConfirm()
+        await fault.rechecked?.didConfirm()
         try await workBeforeSection(confirmedAt: moment, in: lab, &record)
     }
 
     /// Does the drill's own work between the fault and the runbook's first step, which does not count as recovery time.
     ///
     /// It records what the fault has damaged. In the bad-night variant "found late", it also backs up the damaged lab.
-    private func workBeforeSection(confirmedAt moment: Double, in lab: CaseLab, _ record: inout CaseRecord)
+    private func workBeforeSection(
+        confirmedAt moment: Double, in lab: CaseContext, _ record: inout CaseRecord
+    )
         async throws
     {
-        let judgesDamage = record.rules?.areEnforced == true
+        let judgesDamage = record.rules?.schema.judgesBySurvey == true
         guard judgesDamage || lateBackup != nil else { return }
         if judgesDamage { try await observeDamage(confirmedAt: moment, in: lab, &record) }
         if let lateBackup { try await backUpTheDamage(lateBackup, in: lab, &record) }
@@ -123,7 +126,7 @@ struct Confirm: Phase {
     ///
     /// Then it waits for automatic reactions to the fault, such as a sync by Argo CD. In production, these would also
     /// happen before an operator begins.
-    private func observeDamage(confirmedAt moment: Double, in lab: CaseLab, _ record: inout CaseRecord)
+    private func observeDamage(confirmedAt moment: Double, in lab: CaseContext, _ record: inout CaseRecord)
         async throws
     {
         if let injected = record.injected {
@@ -132,13 +135,13 @@ struct Confirm: Phase {
             await lab.trace(\.afterFault, &record)
             try await lab.clients.tryEveryStore(broken: injected, since: moment) { lab.now }
         }
-        if let unfinishedReaction = await (fault as? any RecheckedFault)?.awaitReactions() {
+        if let unfinishedReaction = await fault.rechecked?.awaitReactions() {
             record.draft.note("The section began while \(unfinishedReaction).")
         }
     }
 
     /// Takes a backup of the damaged lab, and records the result; a failure of this backup does not fail the case.
-    private func backUpTheDamage(_ backup: Scenario.Backup, in lab: CaseLab, _ record: inout CaseRecord)
+    private func backUpTheDamage(_ backup: Scenario.Backup, in lab: CaseContext, _ record: inout CaseRecord)
         async throws
     {
         lab.say("taking a backup of the damaged lab")

@@ -16,7 +16,7 @@ struct FirstStrike: Phase {
     ///
     /// This first round uses separate clients and a copy of `record`. Only its survey and its list of steps are copied
     /// back.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let strikesTwice = lab.round == .second
         guard strikesTwice else { return }
         let lab = try lab.forFirstRound()
@@ -44,7 +44,7 @@ struct FirstStrike: Phase {
     }
 }
 
-extension CaseLab {
+extension CaseContext {
     /// Runs phases, and then stops the probes and the clients, even if a phase has failed.
     ///
     /// The error of a phase is not thrown. The caller finds it in `record.ending`.
@@ -59,5 +59,5 @@ extension CaseLab {
 struct StopClients: Phase {
     let cause = Verdict.Cause.ledger
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws { try await lab.clients.end() }
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws { try await lab.clients.end() }
 }

@@ -1,4 +1,5 @@
 import Boundary
+import DrillManifest
 import Evidence
 import Foundation
 import Judges
@@ -15,7 +16,7 @@ struct FollowSection: Phase {
     let fault: (any FaultInjector)?
     let plan: DrillPlan
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let confirmed = record.confirmed ?? 0
         // The stores that the fault does not affect must accept writes before the section begins.
         try await Self.requireWrites(to: fault?.bystanders ?? [], since: confirmed, in: lab)
@@ -37,7 +38,7 @@ struct FollowSection: Phase {
     }
 
     /// Returns the player that runs the section's steps in place of the operator.
-    private func makePlayer(confirmedAt confirmed: Double, in lab: CaseLab, _ record: CaseRecord)
+    private func makePlayer(confirmedAt confirmed: Double, in lab: CaseContext, _ record: CaseRecord)
         -> SectionPlayer
     {
         var player = lab.player(human: plan.human, stepDeadline: plan.stepDeadline)
@@ -55,7 +56,9 @@ struct FollowSection: Phase {
     /// Runs the first steps of the section, and then injects and confirms the case's second fault (its relapse).
     ///
     /// Most cases have no second fault, and this function then does nothing.
-    private func followUntilRelapse(with player: SectionPlayer, in lab: CaseLab, _ record: inout CaseRecord)
+    private func followUntilRelapse(
+        with player: SectionPlayer, in lab: CaseContext, _ record: inout CaseRecord
+    )
         async throws
     {
         guard let relapse = scenario.relapse else { return }
@@ -73,9 +76,9 @@ struct FollowSection: Phase {
     /// Whether this case is known to lose writes, so that an error message may say "writes are lost".
     ///
     /// Call this only for a case that requires its section to print a message (`Scenario.lossNotice`).
-    private func isLossCertain(in lab: CaseLab, _ record: CaseRecord) -> Bool {
+    private func isLossCertain(in lab: CaseContext, _ record: CaseRecord) -> Bool {
         // In a lab that is defined in Swift, a case requires a message from the runbook only if it loses writes.
-        let isFromManifest = lab.system is any ProbedSystem
+        let isFromManifest = lab.system.surveyed != nil
         if !isFromManifest { return true }
         // In a manifest, `mustReport` can require a message about anything. But a case that takes a backup is expected
         // to restore it, and so to lose the later writes.
@@ -111,7 +114,7 @@ struct FollowSection: Phase {
     }
 
     /// Fails the case unless each of `stores` accepts a write after `confirmed`, the time of the fault's confirmation.
-    private static func requireWrites(to stores: Set<String>, since confirmed: Double, in lab: CaseLab)
+    private static func requireWrites(to stores: Set<String>, since confirmed: Double, in lab: CaseContext)
         async throws
     {
         guard !stores.isEmpty else { return }
@@ -171,12 +174,13 @@ extension SectionPlayer {
     /// - Returns: Nil if the failure counts against the runbook.
     private func lackOfSandbox(shownBy outcome: SectionOutcome, _ record: CaseRecord) async -> Explanation? {
         // Manifests with a `schema` below 4 keep their older rule: a failed step is always blamed on the runbook.
-        let hasSchema4OrHigher = record.rules?.accountsForDamage == true
         // Never blame the sandbox in a mutation test, which removes steps on purpose. A removed step may be the one
         // that installs the missing tool.
         let isSectionAltered = record.draft.mutation != nil
-        guard hasSchema4OrHigher, !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
-        return await (system as? any ProbedSystem)?.lack(shownBy: lastStep)
+        guard record.rules?.schema.accountsForDamage == true, !isSectionAltered,
+            let lastStep = outcome.steps.last
+        else { return nil }
+        return await system.surveyed?.lack(shownBy: lastStep)
     }
 }
 
@@ -186,7 +190,7 @@ struct HandOver: Phase {
     let scenario: Scenario
     let moment: Double
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.endSection(of: scenario, at: moment)
     }
 }

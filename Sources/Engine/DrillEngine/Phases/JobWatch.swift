@@ -1,5 +1,5 @@
-import Judges
-import Surveys
+package import Judges
+package import Surveys
 
 /// Surveys the lab between its scheduled jobs, to find out which job has destroyed data.
 private actor JobWatch {
@@ -42,7 +42,7 @@ private actor JobWatch {
     /// If the survey fails, the result is empty. The next survey can still find the damage.
     private func newDifferences() async -> [SurveyComparison.ItemFinding] {
         guard let survey = record.survey, let rules = record.rules,
-            let system = system as? any SurveyedSystem,
+            let system = system.surveyed,
             let current = try? await system.survey(withData: true, after: survey.before)
         else { return [] }
         let beforeJobs = survey.readings.last?.comparison?.differences ?? []
@@ -51,11 +51,11 @@ private actor JobWatch {
     }
 }
 
-extension CaseLab {
+extension CaseContext {
     /// Runs the scheduled jobs, records what they destroy, and returns what they save.
     ///
     /// - Parameter last: A survey of the lab from before the jobs.
-    func runJobs(_ jobs: any ScheduledJobs, surveyedAs last: LabSurvey, _ record: inout CaseRecord)
+    package func runJobs(_ jobs: any ScheduledJobs, surveyedAs last: LabSurvey, _ record: inout CaseRecord)
         async throws -> SavedData
     {
         let watch = JobWatch(of: system, record)

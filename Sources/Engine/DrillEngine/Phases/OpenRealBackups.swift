@@ -27,7 +27,7 @@ struct OpenRealBackups: Phase {
     let scenario: Scenario
 
     /// Finds the backups from production, names them in the verdict, and keeps the lab's output out of the evidence.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let open = scenario.realBackups else { return }
         guard !record.section.isByHand else {
             throw Objection.unproven(

@@ -1,10 +1,10 @@
-import Evidence
-import Judges
+package import Evidence
+package import Judges
 
 /// One step of a case, which acts on the lab or observes it.
 ///
 /// A phase adds facts to the record and does not choose the result. If it cannot finish, it throws, usually an `Objection`.
-protocol Phase: Sendable {
+package protocol Phase: Sendable {
     /// The cause that the verdict names if the phase throws an error that is not an `Objection`.
     var cause: Verdict.Cause { get }
     /// Whether this phase still runs after an applied change has failed a check.
@@ -12,16 +12,16 @@ protocol Phase: Sendable {
     /// A survey does, for example, because it shows what the failed change has damaged.
     var explainsFailure: Bool { get }
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws
 }
 
 extension Phase {
-    var explainsFailure: Bool { false }
+    package var explainsFailure: Bool { false }
 }
 
-extension CaseLab {
+extension CaseContext {
     /// Runs phases in their order, and throws as soon as a phase throws or a drill is certain not to pass.
-    func run(_ phases: [any Phase], filling record: inout CaseRecord) async throws {
+    package func run(_ phases: [any Phase], filling record: inout CaseRecord) async throws {
         // Only in `drillctl apply`: after the change has failed a check, run just the phases that may explain why.
         for phase in phases where phase.explainsFailure || !Ruling.hasFailedEarly(record) {
             do { try await phase.run(in: self, &record) } catch {
@@ -37,11 +37,27 @@ extension CaseLab {
 /// Runs `body`, and turns its error into the verdict `unproven`, with the reason "<words>: <error>".
 ///
 /// A `DrillEnding` or an `Objection` already carries a verdict, so it is thrown unchanged.
-func provingNothing<Value>(_ cause: Verdict.Cause, _ words: String, ifThrowing body: () async throws -> Value)
+package func provingNothing<Value>(
+    _ cause: Verdict.Cause, _ words: String, ifThrowing body: () async throws -> Value
+)
     async throws -> Value
 {
     do { return try await body() } catch let error where !(error is DrillEnding || error is Objection) {
         try Task.checkCancellation()
         throw Objection.unproven(cause, "\(words): \(error)")
+    }
+}
+
+extension CaseRecord {
+    /// Runs `body`, and records its error instead of throwing it, so that the other checks can go on.
+    ///
+    /// The error is added to `doubts`, the list of reasons why the case is unproven. The reason reads "<message>:
+    /// <error>".
+    package mutating func unprovenIfThrowing(
+        _ cause: Verdict.Cause, _ message: String, _ body: (inout CaseRecord) async throws -> Void
+    ) async throws {
+        do { try await body(&self) } catch  where !Task.isCancelled {
+            doubts.append(.unproven(cause, "\(message): \(error)"))
+        }
     }
 }

@@ -1,13 +1,13 @@
-import Judges
+package import Judges
 
 /// Runs phases, and owns the record that they share.
 ///
 /// The phases belong to a drill's case, to an applied change, or to a test that the lab is still like production.
-actor PhaseRunner {
-    nonisolated let lab: CaseLab
-    private(set) var record: CaseRecord
+package actor PhaseRunner {
+    nonisolated let lab: CaseContext
+    package private(set) var record: CaseRecord
 
-    init(in lab: CaseLab, beginningWith record: CaseRecord) {
+    package init(in lab: CaseContext, beginningWith record: CaseRecord) {
         self.lab = lab
         self.record = record
     }
@@ -15,7 +15,7 @@ actor PhaseRunner {
     /// Runs phases in their order, on the shared record.
     ///
     /// - Parameter system: Replaces `lab.system` for these phases, because a changed project may have other probes.
-    func run(_ phases: [any Phase], on system: (any SystemUnderTest)? = nil) async throws {
+    package func run(_ phases: [any Phase], on system: (any SystemUnderTest)? = nil) async throws {
         var lab = lab
         lab.system = system ?? lab.system
         try await update { [lab] record in try await lab.run(phases, filling: &record) }

@@ -1,15 +1,17 @@
-import Evidence
+package import Evidence
 import Foundation
-import Judges
+package import Judges
 import Ledger
 
 /// Stops the clients, and reads every write back from every store.
-struct ReadBack: Phase {
-    let cause = Verdict.Cause.ledger
-    var occasion = LedgerRecord.Occasion.recovered
+package struct ReadBack: Phase {
+    package let cause = Verdict.Cause.ledger
+    let occasion: LedgerRecord.Occasion
+
+    package init(occasion: LedgerRecord.Occasion = .recovered) { self.occasion = occasion }
 
     /// Stops the clients, reads their writes back, and records which writes were found.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         if occasion == .recovered { lab.say("reading every write back") }
         try await lab.clients.end()
         do { try await lab.clients.readBack() } catch {
@@ -24,7 +26,9 @@ struct ReadBack: Phase {
     }
 
     /// Records which writes the clients have found in the stores.
-    static func recordReading(_ occasion: LedgerRecord.Occasion, in lab: CaseLab, _ record: inout CaseRecord)
+    static func recordReading(
+        _ occasion: LedgerRecord.Occasion, in lab: CaseContext, _ record: inout CaseRecord
+    )
         throws
     {
         let reading = try LedgerRecord.Reading(

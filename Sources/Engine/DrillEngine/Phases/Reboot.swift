@@ -1,20 +1,28 @@
 import Boundary
-import Evidence
-import Judges
+import DrillManifest
+package import Evidence
+package import Judges
 
 /// Reboots the machines and checks the lab again, unless the recovery or the change has altered nothing but data.
-struct Reboot: Phase {
-    let cause = Verdict.Cause.restart
+package struct Reboot: Phase {
+    package let cause = Verdict.Cause.restart
     /// How long the lab's services may take to start after the boot.
-    let timeout: Duration
+    package let timeout: Duration
     /// The phase that checked the lab after the recovery, kept so that its checks can be repeated after the reboot.
     ///
     /// It is nil in `drillctl apply`, which has no recovery.
     var settling: Settle?
 
+    package init(timeout: Duration) { self.timeout = timeout }
+
+    init(timeout: Duration, settling: Settle) {
+        self.timeout = timeout
+        self.settling = settling
+    }
+
     /// Reboots the machines and checks the lab again, or notes in the verdict why the reboot is left out.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, rules.areEnforced, let system = lab.system as? any SurveyedSystem
+    package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        guard let rules = record.rules, rules.schema.judgesBySurvey, let system = lab.system.surveyed
         else { return }
         let skipped = "The machines were not restarted after \(record.subject)"
         if let reason = rules.skipRestart { return record.draft.note("\(skipped): \(reason)") }
@@ -37,8 +45,8 @@ struct Reboot: Phase {
     }
 
     /// Starts the lab again with `restart`, and repeats the checks of its health, the fault, the writes and the survey.
-    func check(
-        _ system: any SurveyedSystem, in lab: CaseLab, _ record: inout CaseRecord,
+    package func check(
+        _ system: any SurveyedSystem, in lab: CaseContext, _ record: inout CaseRecord,
         after restart: (inout CaseRecord) async throws -> Void
     ) async throws {
         try await namingBoot(in: &record) { record in
@@ -75,7 +83,7 @@ struct Reboot: Phase {
     /// Runs a check after the reboot, and fails the case if the check throws an error for which the reboot is to blame.
     ///
     /// Other errors, such as an interruption, are thrown unchanged.
-    private func failCaseOnError(in lab: CaseLab, _ record: CaseRecord, _ body: () async throws -> Void)
+    private func failCaseOnError(in lab: CaseContext, _ record: CaseRecord, _ body: () async throws -> Void)
         async throws
     {
         let began = lab.now

@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Judges
 import Surveys
@@ -9,14 +10,14 @@ struct SaveAgain: Phase {
     let cause = Verdict.Cause.backup
 
     /// Records what the scheduled jobs save in the recovered lab, and in a healthy lab for comparison.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // Only a manifest with `schema: 4` or higher asks for this check.
-        guard let rules = record.rules, rules.accountsForDamage, record.surveysData,
+        guard let rules = record.rules, rules.schema.accountsForDamage, record.surveysData,
             let survey = record.survey, let lastSurvey = survey.readings.last?.after
         else { return }
         let hasChangedSettings = survey.hasOtherSetUp(by: rules)
         guard hasChangedSettings else { return }
-        guard let healthyLab = lab.quietRuns?.lab as? RestoredQuietLab,
+        guard let healthyLab = lab.quietRuns?.lab as? QuietRunMaker,
             let jobs = healthyLab.fixture.environment.jobs
         else {
             return record.draft.note(
@@ -24,7 +25,8 @@ struct SaveAgain: Phase {
             )
         }
         // An error in this block makes the case unproven, but does not end it.
-        try await record.doubting(cause, "it is not known what the jobs save after the recovery") { record in
+        try await record.unprovenIfThrowing(cause, "it is not known what the jobs save after the recovery") {
+            record in
             let saved = try await lab.runJobs(jobs, surveyedAs: lastSurvey, &record)
             // Without jobs there is nothing to compare. If the recovery has removed a job, the survey reports that.
             guard !saved.jobs.isEmpty else { return }

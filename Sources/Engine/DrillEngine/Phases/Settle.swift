@@ -13,7 +13,7 @@ struct Settle: Phase {
     let expectation: Scenario.Check?
     let plan: DrillPlan
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         if !plan.isByHand { lab.say("waiting until the lab is healthy") }
         var probesSucceededAt = try await awaitRecovery(in: lab, &record)
         // If the fault went away only after the lab became healthy, the recovery took longer. So measure it again.
@@ -30,13 +30,13 @@ struct Settle: Phase {
     }
 
     /// Waits until the lab is healthy and accepts writes, without recording anything.
-    func awaitService(in lab: CaseLab) async throws {
+    func awaitService(in lab: CaseContext) async throws {
         try await awaitWrites(since: awaitHealth(of: lab).at, in: lab) { [] }
     }
 
     /// Waits until the fault is gone, and fails the case if it stays.
     @discardableResult
-    func awaitEndOfFault(in lab: CaseLab, _ record: inout CaseRecord) async throws -> FaultEnd {
+    func awaitEndOfFault(in lab: CaseContext, _ record: inout CaseRecord) async throws -> FaultEnd {
         let began = lab.now
         let end: FaultEnd
         do {
@@ -67,7 +67,7 @@ struct Settle: Phase {
     ///
     /// - Returns: Whether the service has moved.
     private func ignoreFolderIfServiceMoved(
-        _ remains: FaultRemains, in lab: CaseLab, _ record: inout CaseRecord
+        _ remains: FaultRemains, in lab: CaseContext, _ record: inout CaseRecord
     ) async -> Bool {
         guard let (machine, path) = remains.folder, let after = await survey(of: lab, record),
             let newMachine = record.survey?.before.newHome(of: path, on: machine, in: after)
@@ -75,13 +75,13 @@ struct Settle: Phase {
         record.draft.noteOnce(
             "The fault stays on \(path) of \(machine). Its service has moved to \(newMachine), with all its files."
         )
-        (fault as? any RecheckedFault)?.forget(folder: path, on: machine)
+        fault?.rechecked?.forget(folder: path, on: machine)
         return true
     }
 
     /// Returns the failure "the fault is still there", with a list of any lost data.
     private func objection(
-        to remains: FaultRemains, after wait: Objection.Wait, in lab: CaseLab, _ record: CaseRecord
+        to remains: FaultRemains, after wait: Objection.Wait, in lab: CaseContext, _ record: CaseRecord
     ) async -> Objection {
         let lost = await lostData(in: lab, record)
         // `remains.next` tells the user what to do if the check is wrong and the fault is really gone. Lost data shows
@@ -93,7 +93,7 @@ struct Settle: Phase {
 
     /// Waits until the fault is gone.
     private func endOfFault(_ record: CaseRecord) async throws -> FaultEnd {
-        guard let rechecked = fault as? any RecheckedFault else {
+        guard let rechecked = fault?.rechecked else {
             return try await fault?.askUntilGone(within: plan.settling) ?? .gone
         }
         let personIsStillWorking = plan.isByHand && record.followed == nil
@@ -109,7 +109,7 @@ struct Settle: Phase {
     ///
     /// - Returns: The moment when the probes succeeded. The recovery time ends later, when all other checks have
     ///   succeeded too.
-    private func awaitRecovery(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
+    private func awaitRecovery(in lab: CaseContext, _ record: inout CaseRecord) async throws -> Double {
         let began = lab.now
         var health = try await awaitHealth(of: lab)
         // Some things, such as a database's settings, must return to their state before the fault (the baseline).
@@ -121,7 +121,7 @@ struct Settle: Phase {
         let healthyAgain = JournalEntry.whole(.init(seen: seen, seconds: lab.now - began))
         let allChecksSucceededAt = try lab.mark(healthyAgain)
         lab.say(
-            "healthy again" + (fault is any RecheckedFault ? "; checking that the fault is gone" : ""),
+            "healthy again" + (fault?.rechecked != nil ? "; checking that the fault is gone" : ""),
             seen: seen.inOneLine)
         recordRecoveryTime(healthyAt: allChecksSucceededAt, in: &record)
         await lab.probing.stop(in: lab, &record)
@@ -150,9 +150,9 @@ struct Settle: Phase {
     /// Waits until the lab is healthy and the case's own check succeeds.
     ///
     /// - Returns: What the checks have observed, and the moment at which the lab's probes succeeded.
-    private func awaitHealth(of lab: CaseLab) async throws -> (seen: [String: String], at: Double) {
+    private func awaitHealth(of lab: CaseContext) async throws -> (seen: [String: String], at: Double) {
         // Fail at once if a probe needs a machine that is off. In a recovery by hand, the person may still switch it on.
-        if !plan.isByHand, let words = try await (lab.system as? any ProbedSystem)?.probeWithoutMachine() {
+        if !plan.isByHand, let words = try await lab.system.surveyed?.probeWithoutMachine() {
             throw Objection.failed(cause, "\(complaint): \(words)", withoutOutput: "\(complaint): \(words)")
         }
         let began = lab.now
@@ -168,7 +168,7 @@ struct Settle: Phase {
 
     /// Returns the failure of a case whose lab has not become healthy.
     private func objection(
-        toUnhealthyLab error: any Error, checkedSince firstCheckBegan: Double, in lab: CaseLab
+        toUnhealthyLab error: any Error, checkedSince firstCheckBegan: Double, in lab: CaseContext
     ) -> Objection {
         // If the lab has data from a production backup, the verdict must not quote the lab's output. So prepare a
         // second reason, with only the names of the failed checks.
@@ -185,7 +185,9 @@ struct Settle: Phase {
     /// Waits until every store acknowledges a write that was sent after `moment`.
     ///
     /// If the wait times out, `hint` supplies possible causes for the error message.
-    private func awaitWrites(since moment: Double, in lab: CaseLab, hint: () async -> [String]) async throws {
+    private func awaitWrites(since moment: Double, in lab: CaseContext, hint: () async -> [String])
+        async throws
+    {
         let began = lab.now
         do { try await lab.clients.getThrough(since: moment) } catch let error as WaitError {
             let wait = lab.wait(since: began)
@@ -196,23 +198,25 @@ struct Settle: Phase {
     }
 
     /// Describes the data that has disappeared or shrunk since the first survey.
-    private func lostData(in lab: CaseLab, _ record: CaseRecord) async -> [String] {
+    private func lostData(in lab: CaseContext, _ record: CaseRecord) async -> [String] {
         guard let rules = record.rules, let after = await survey(of: lab, record) else { return [] }
         return record.survey?.compare(after, by: rules).differences.filter(\.isLostData).facts ?? []
     }
 
     /// Surveys the lab with its data; nil if the survey fails, or if this case does not judge data.
-    private func survey(of lab: CaseLab, _ record: CaseRecord) async -> LabSurvey? {
-        guard record.rules?.areEnforced == true, record.surveysData, let first = record.survey?.before else {
+    private func survey(of lab: CaseContext, _ record: CaseRecord) async -> LabSurvey? {
+        guard record.rules?.schema.judgesBySurvey == true, record.surveysData,
+            let first = record.survey?.before
+        else {
             return nil
         }
-        return try? await (lab.system as? any SurveyedSystem)?.survey(withData: true, after: first)
+        return try? await lab.system.surveyed?.survey(withData: true, after: first)
     }
 
     /// Waits until the lab matches its baseline, and returns false if it matched at once.
     ///
     /// The baseline is a record of what a recovery must not change.
-    private func hadToWaitForBaseline(_ lab: CaseLab) async throws -> Bool {
+    private func hadToWaitForBaseline(_ lab: CaseContext) async throws -> Bool {
         guard let baseline = lab.draft.baseline else {
             throw Objection.unproven(
                 cause, "the lab's state was not recorded before the fault, so it cannot be compared")
@@ -236,7 +240,7 @@ struct Settle: Phase {
     /// An error that may go away is returned as a difference, so that the caller tries again.
     ///
     /// - Parameter mayCheckAgain: Whether the caller has a try left. If not, an error in reaching a machine is thrown.
-    private func difference(from baseline: any Baseline, in lab: CaseLab, mayCheckAgain: () -> Bool)
+    private func difference(from baseline: any Baseline, in lab: CaseContext, mayCheckAgain: () -> Bool)
         async throws -> String?
     {
         do {

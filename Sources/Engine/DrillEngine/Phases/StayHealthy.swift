@@ -1,10 +1,11 @@
 import Boundary
-import Evidence
-import Judges
+import DrillManifest
+package import Evidence
+package import Judges
 
 /// Watches the units and containers that have died or are new since the fault or the change, and records which run.
-struct WatchCrashes: Phase {
-    enum Scope {
+package struct WatchCrashes: Phase {
+    package enum Scope {
         case all, pods, allButPods
 
         func includes(_ service: Service) -> Bool {
@@ -12,16 +13,21 @@ struct WatchCrashes: Phase {
         }
     }
 
-    let cause = Verdict.Cause.health
+    package let cause = Verdict.Cause.health
     /// Whether the services that a change has started are watched too; true only in `drillctl apply`.
     ///
     /// If true, services that kept crashing before the change are ignored.
     var watchesNew = false
     var scope = Scope.all
 
+    package init(watchesNew: Bool = false, scope: Scope = .all) {
+        self.watchesNew = watchesNew
+        self.scope = scope
+    }
+
     /// Watches the services for a while, and records which of them keep crashing or stay down.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard let system = lab.system as? any ProbedSystem, let injected = record.injected else { return }
+    package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        guard let system = lab.system.surveyed, let injected = record.injected else { return }
         let outcome = try await makeWatch(of: system, since: injected, in: lab, record).run()
         let namesCrashingBefore = record.crashes.restless
         let newlyCrashing = outcome.dying.filter { service in !namesCrashingBefore.contains(service.name) }
@@ -40,7 +46,7 @@ struct WatchCrashes: Phase {
 
     /// Creates a watch for the services that have crashed since `injected`, the time of the fault or the change.
     private func makeWatch(
-        of system: any ProbedSystem, since injected: Double, in lab: CaseLab, _ record: CaseRecord
+        of system: any SurveyedSystem, since injected: Double, in lab: CaseContext, _ record: CaseRecord
     ) -> CrashWatch {
         let mustHideLabOutput = record.withholdsOutput
         let isAfterChange = watchesNew
@@ -48,7 +54,7 @@ struct WatchCrashes: Phase {
         let namesCrashingBefore = record.crashes.restless
         let ignoredNames = isAfterChange ? namesCrashingBefore : []
         // A recovery restarts most services. To save time, only those are watched that did not run before the fault.
-        let watchesAdded = record.rules?.accountsForDamage == true
+        let watchesAdded = record.rules?.schema.accountsForDamage == true
         let recorded = record.survey?.services
         return CrashWatch(
             services: {
@@ -71,8 +77,8 @@ struct WatchCrashes: Phase {
 struct StayHealthy: Phase {
     let cause = Verdict.Cause.health
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard let system = lab.system as? any ProbedSystem, record.injected != nil else { return }
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        guard let system = lab.system.surveyed, record.injected != nil else { return }
         // The probes and the crash watch run at the same time, which saves time in a stable lab.
         async let probesSucceed = system.isStillHealthy()
         try await lab.run([WatchCrashes()], filling: &record)
@@ -86,7 +92,7 @@ struct StayHealthy: Phase {
     }
 
     /// Fails the case unless the probes succeed within a short time.
-    private func requireHealth(of lab: CaseLab) async throws {
+    private func requireHealth(of lab: CaseContext) async throws {
         let began = lab.now
         let complaint = "the lab did not stay healthy"
         do {

@@ -1,6 +1,7 @@
 import Boundary
-import Evidence
-import Judges
+import DrillManifest
+package import Evidence
+package import Judges
 import Runbooks
 import Surveys
 
@@ -16,11 +17,11 @@ struct FirstSurvey: Phase {
     let plan: DrillPlan
 
     /// Prepares the lab for the case, and records the first survey and the quiet runs that all cases share.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.rules = scenario.rules
         // An error in the preparation makes the case unproven.
         try await provingNothing(cause, notHealthyAtStart) { try await scenario.arrange?() }
-        guard let rules = scenario.rules, let system = lab.system as? any SurveyedSystem else { return }
+        guard let rules = scenario.rules, let system = lab.system.surveyed else { return }
         // If the shared quiet runs do not exist yet, they are made now, in a second sandbox beside the case's own.
         let sharedQuietRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
         let began = lab.now
@@ -30,13 +31,13 @@ struct FirstSurvey: Phase {
             survey.seconds = lab.now - began
             addPathsAndRequestsOfSection(to: &survey)
             record.survey = survey
-        } catch let error as Objection where !rules.areEnforced {
+        } catch let error as Objection where !rules.schema.judgesBySurvey {
             record.draft.note("The lab could not be surveyed: \(error).")
         }
     }
 
     /// Returns a survey of the lab before the fault; an error makes the case unproven.
-    private func firstSurvey(of system: any SurveyedSystem, in lab: CaseLab, withData: Bool) async throws
+    private func firstSurvey(of system: any SurveyedSystem, in lab: CaseContext, withData: Bool) async throws
         -> LabSurvey
     {
         // A sandbox that was started in advance may already have a survey with data. That survey is out of date if
@@ -67,12 +68,14 @@ struct FirstSurvey: Phase {
 }
 
 /// Starts the clients, waits until each store has accepted a write, and records crash loops that already exist.
-struct StartClients: Phase {
-    let cause = Verdict.Cause.start
+package struct StartClients: Phase {
+    package let cause = Verdict.Cause.start
+
+    package init() {}
 
     /// Starts the clients, and meanwhile finds the services that run, and those that are already in a crash loop.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        let system = lab.system as? any ProbedSystem
+    package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        let system = lab.system.surveyed
         async let reading = system?.services(since: lab.now - [Service].memory, in: lab.evidence.journal)
         let complaint = record.isDrill ? notHealthyAtStart : "the base's lab was not healthy at the start"
         // If the clients cannot start, the case is unproven.
@@ -90,7 +93,7 @@ struct Steady: Phase {
     let scenario: Scenario
 
     /// Starts the clients, checks that the lab is healthy, and takes the case's backup.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // To save time, the probes run while the clients start, unless they may need the clients' writes.
         let runProbes = scenario.steady
         async let earlyProbes = mayProbeWhileClientsStart ? runProbes() : nil
@@ -121,7 +124,7 @@ struct Steady: Phase {
     }
 
     /// Lets the clients write before the fault, for as long as the case asks in `scenario.history`.
-    private func letClientsWrite(since began: Double, in lab: CaseLab) async throws {
+    private func letClientsWrite(since began: Double, in lab: CaseContext) async throws {
         guard scenario.history > .zero else { return }
         lab.say("clients write for \(scenario.history.inWords) before anything happens")
         try await Task.sleep(for: scenario.history)
@@ -130,7 +133,8 @@ struct Steady: Phase {
     }
 
     /// Takes the backup, and then waits until each store has acknowledged a newer write.
-    private func take(_ backup: Scenario.Backup, in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    private func take(_ backup: Scenario.Backup, in lab: CaseContext, _ record: inout CaseRecord) async throws
+    {
         lab.say("taking a backup while clients write")
         record.backedUp = lab.now
         record.ledger.backupInterval = backup.productionInterval?.seconds

@@ -9,7 +9,7 @@ struct WindUp: Phase {
     let error: (any Error)?
 
     /// Records how the case has ended, and stops the probes and the clients.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.ending = ending(of: record, isRefused: lab.draft.refusal != nil)
         await lab.probing.stop(in: lab, &record)
         await addLikelyCauses(in: lab, &record)
@@ -24,21 +24,21 @@ struct WindUp: Phase {
     }
 
     /// Tries to read the writes back after a case has ended early, to see whether any are lost.
-    private func readBackIfEndedEarly(in lab: CaseLab, _ record: inout CaseRecord) async {
+    private func readBackIfEndedEarly(in lab: CaseContext, _ record: inout CaseRecord) async {
         let hasFailedAfterFault = record.confirmed != nil && error != nil
         let hasBegunChange = record.injected != nil
         let mayHaveLostWrites = record.isDrill ? hasFailedAfterFault : hasBegunChange
         let wasAlreadyReadBack = !record.ledger.readings.isEmpty
-        guard mayHaveLostWrites, lab.system is any ProbedSystem, !wasAlreadyReadBack else { return }
+        guard mayHaveLostWrites, lab.system.surveyed != nil, !wasAlreadyReadBack else { return }
         if await lab.clients.readBackBrokenLab() { try? ReadBack.recordReading(.broken, in: lab, &record) }
     }
 
     /// Adds the likely causes of a failure to the verdict as advice.
     ///
     /// Nothing is added if the lab's output may contain data from a production backup.
-    private func addLikelyCauses(in lab: CaseLab, _ record: inout CaseRecord) async {
+    private func addLikelyCauses(in lab: CaseContext, _ record: inout CaseRecord) async {
         guard let ending = record.ending, ending.result == .failed, let confirmedAt = record.confirmed,
-            !record.mayQuoteBackup, let system = lab.system as? any ProbedSystem
+            !record.mayQuoteBackup, let system = lab.system.surveyed
         else { return }
         for cause in await system.likelyCauses(of: ending.reason, since: lab.now - confirmedAt) {
             record.draft.advise(cause)

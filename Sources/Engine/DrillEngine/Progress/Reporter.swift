@@ -130,7 +130,7 @@ package final class Reporter: Sendable {
     /// At the level `brief`, the progress display shows this work like a case, in one line that is updated in place.
     ///
     /// - Parameter log: The file with the full output. At the level `brief`, its path is printed if the work fails.
-    nonisolated(nonsending) func showingPreparation<Value>(
+    package nonisolated(nonsending) func showingPreparation<Value>(
         of title: String, logged log: String? = nil, _ body: () async throws -> Value
     ) async throws -> Value {
         guard level == .brief else { return try await body() }

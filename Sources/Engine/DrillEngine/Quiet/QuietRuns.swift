@@ -1,10 +1,10 @@
 import Basics
 import Foundation
 import Judges
-import Machines
+package import Machines
 
 /// A source of quiet runs for one case.
-protocol QuietLab: Sendable {
+protocol QuietRunSource: Sendable {
     /// The cache key with all inputs of a run; cases with the same key share the run.
     func key(of plan: QuietRun.Plan) throws -> CacheKey
     /// Runs the stages of a plan, one after the other, in a new sandbox.
@@ -15,9 +15,9 @@ protocol QuietLab: Sendable {
 }
 
 /// Gets the quiet runs that one case asks for: from the cache, or else from a new sandbox (docs/survey.md).
-struct QuietRuns: Sendable {
+package struct QuietRuns: Sendable {
     /// How the sandbox of a quiet run gets room on the host, which can run only a few sandboxes at the same time.
-    enum Place {
+    package enum Place {
         /// The quiet run waits in the queue for room; this is for a case that has no sandbox yet.
         case queue
         /// The quiet run closes the case's sandbox, which is no longer needed, and uses the room that becomes free.
@@ -49,8 +49,8 @@ struct QuietRuns: Sendable {
 
     private static let kind = "quiet-run"
 
-    let lab: any QuietLab
-    let cache: Cache
+    let lab: any QuietRunSource
+    package let cache: Cache
     let shared: Shared
     /// Whether the case may restart its machines after the recovery.
     let mayReboot: Bool

@@ -7,8 +7,8 @@ import Surveys
 /// The run has stages, and each stage ends with a survey. For example, a run of 30 s is surveyed after 0 s, 10 s and 30
 /// s.
 struct QuietSandbox {
-    private let lab: ScratchLab
-    private let source: RestoredQuietLab
+    private let lab: ScratchSandbox
+    private let source: QuietRunMaker
     private let plan: QuietRun.Plan
     private let backup: Scenario.Backup?
     /// The survey from before the clients' first writes.
@@ -24,7 +24,7 @@ struct QuietSandbox {
     private var slowdown: Int { system.sandbox.provider.slowdown }
 
     /// Takes the first survey of a newly restored lab, and looks up the case's backup if the plan takes one.
-    init(_ lab: ScratchLab, of source: RestoredQuietLab, plan: QuietRun.Plan) async throws {
+    init(_ lab: ScratchSandbox, of source: QuietRunMaker, plan: QuietRun.Plan) async throws {
         self.lab = lab
         self.source = source
         self.plan = plan

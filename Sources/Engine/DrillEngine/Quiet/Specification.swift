@@ -1,15 +1,15 @@
 import Foundation
 import Judges
 import Machines
-import Questions
-import Surveys
+package import Questions
+package import Surveys
 
 /// The questions that are sent to a lab, and the answers that the lab gives without a change or a fault.
 ///
 /// A question is a request such as a client would send, for example for a web page (docs/still-works.md).
-struct Specification: Codable, Sendable {
+package struct Specification: Codable, Sendable {
     let questions: Questionnaire
-    private(set) var answers: BaseAnswers
+    package private(set) var answers: BaseAnswers
     /// Whether asking the questions is known to leave the lab unchanged.
     ///
     /// For example, this is false if a requested page counts its visitors in a database.
@@ -20,7 +20,7 @@ struct Specification: Codable, Sendable {
     private(set) var mayBeChance = false
 
     /// Chooses the questions for a healthy lab, asks them twice, and keeps the answers that were the same both times.
-    init(of system: any QuestionedSystem, surveyedAs survey: LabSurvey) async throws {
+    package init(of system: any SurveyedSystem, surveyedAs survey: LabSurvey) async throws {
         // The probes run first, because their connections show which ports are in use.
         _ = try await system.becomesHealthy(within: .seconds(120) * system.sandbox.provider.slowdown)
         let firstRound = try await system.chooseQuestions(by: survey)
@@ -32,10 +32,12 @@ struct Specification: Codable, Sendable {
     /// Drops each answer that is known from `other` to change by itself, for example at each boot.
     ///
     /// `other` has the answers of the same lab before its data was restored from a backup.
-    mutating func leaveOutWhatVaries(in other: Specification) { answers.leaveOut(other.answers.varying) }
+    package mutating func leaveOutWhatVaries(in other: Specification) {
+        answers.leaveOut(other.answers.varying)
+    }
 
     /// Asks all questions again, and drops each answer that differs from the earlier one.
-    mutating func confirm(in system: any QuestionedSystem) async throws {
+    mutating func confirm(in system: any SurveyedSystem) async throws {
         let round = try await system.answers(untilLike: self)
         // A request may have timed out only because the host was busy. The cache must not keep such a result, so mark
         // it with `mayBeChance`.
@@ -51,11 +53,12 @@ extension QuietRuns {
     ///
     /// If the cache does not have them, the requests are sent to a new sandbox. `place` says how that sandbox gets room
     /// on the host.
-    func specification(in place: Place, say: @Sendable (String) -> Void) async throws -> Specification {
+    package func specification(in place: Place, say: @Sendable (String) -> Void) async throws -> Specification
+    {
         if let cached = await cachedSpecification() { return cached }
-        guard let lab = lab as? RestoredQuietLab else { throw NotYet("the lab has no checkpoint") }
+        guard let lab = lab as? QuietRunMaker else { throw NotYet("the lab has no checkpoint") }
         say("asking the healthy lab what its clients get")
-        let asked = try await ScratchLab.with(lab.restore(in: place), of: lab.profile, ask)
+        let asked = try await ScratchSandbox.with(lab.restore(in: place), of: lab.profile, ask)
         var specification = asked.specification
         // Find out whether the requests have changed the lab, for example by raising a counter of visits. Changes that
         // also happen in a quiet run are ignored.
@@ -91,12 +94,10 @@ extension QuietRuns {
     /// Sends typical requests of clients to a lab, and surveys the lab before and after that.
     ///
     /// The returned `specification` has the requests and the lab's answers.
-    private func ask(_ scratch: ScratchLab) async throws -> (
+    private func ask(_ scratch: ScratchSandbox) async throws -> (
         specification: Specification, before: LabSurvey, after: LabSurvey
     ) {
-        guard let system = scratch.system as? any QuestionedSystem else {
-            throw NotYet("the lab cannot be asked")
-        }
+        let system = scratch.system
         let before = try await scratch.survey()
         // This initializer chooses the requests and sends them.
         var specification = try await Specification(of: system, surveyedAs: before)

@@ -1,6 +1,6 @@
 import Boundary
 import Machines
-import Surveys
+package import Surveys
 
 extension SurveyedSystem {
     /// Surveys the lab after its services have finished starting, so that each case begins from the same state.
@@ -9,7 +9,9 @@ extension SurveyedSystem {
     ///
     /// - Parameter earlier: An earlier survey of the same lab. The new survey reads the same items again, in the same
     ///   way.
-    func settledSurvey(withData: Bool = true, after earlier: LabSurvey? = nil) async throws -> LabSurvey {
+    package func settledSurvey(withData: Bool = true, after earlier: LabSurvey? = nil) async throws
+        -> LabSurvey
+    {
         let slowdown = sandbox.provider.slowdown
         let endOfRetries = ContinuousClock.now + .seconds(15) * slowdown
         let timeoutForStuckSurvey = Duration.seconds(300) * slowdown
@@ -35,7 +37,7 @@ extension SurveyedSystem {
     ///   - readsTwice: Whether to survey a second time whenever the first try finds a difference. Data can differ for a
     ///     moment, because a standby database may lag behind its primary.
     ///   - compare: Compares a new survey with `before`.
-    func survey(
+    package func survey(
         untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,
         by compare: (LabSurvey) -> SurveyComparison
     ) async throws -> (survey: LabSurvey, comparison: SurveyComparison) {

@@ -1,11 +1,39 @@
 package import Basics
-package import Machines
+import Judges
+package import Operator
+package import Questions
 package import Surveys
 
-/// A lab whose services and data the engine reads before a fault and after the recovery.
+/// All that the engine can do with a lab besides injecting a fault: watch its services, survey it, restart it and ask it.
 ///
-/// Every lab that a manifest describes conforms to this protocol.
-package protocol SurveyedSystem: ProbedSystem {
+/// Every lab that a manifest describes can do all of this, and profile `lab` none of it.
+package protocol SurveyedSystem: SystemUnderTest {
+    /// The lab's probes; each `check` throws if its probe fails.
+    ///
+    /// A `check` only observes. For example, it does not ask Argo CD to refresh an application.
+    var probes: [(name: String, check: @Sendable () async throws -> Void)] { get }
+    /// Whether a case is unproven if a service already keeps crashing before the fault.
+    ///
+    /// If false, the verdict only gets a note about that service.
+    var mustBeginCalm: Bool { get }
+
+    /// Runs the probes once more, shortly after they have succeeded.
+    func isStillHealthy() async -> Bool
+    /// Returns the lab's units and containers, each with its last unplanned exit in the last `seconds`.
+    ///
+    /// - Parameter onlyDeaths: Whether services without such an exit may be left out, which is much faster.
+    func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service]
+    /// Returns the services that broke in the last `seconds`, with their output.
+    func brokenServices(since seconds: Double) async -> [BrokenService]
+    /// Describes a probe that cannot succeed because the machine that it needs is off; nil if there is no such probe.
+    func probeWithoutMachine() async throws -> String?
+    /// Returns sentences that say why a section may have failed; `seconds` is the time since the section began.
+    func likelyCauses(of failure: String, since seconds: Double) async -> [String]
+    /// Explains a step's failure if the cause is something that only production has; otherwise nil.
+    ///
+    /// For example, the step may call a program that is not installed in the sandbox.
+    func lack(shownBy step: StepRecord) async -> Explanation?
+
     /// Reads the running services, and also the data if `withData` is true.
     ///
     /// - Parameter earlier: An earlier survey of the same lab. The new survey reads the same items again, in the same
@@ -24,23 +52,29 @@ package protocol SurveyedSystem: ProbedSystem {
     ///
     /// The test stops the service, deletes the files, and starts the service again. So it may harm the lab.
     func remadeFiles(in trial: RemakeTrial) async throws -> Set<String>
+
+    /// Chooses questions from a survey of the healthy lab, and returns them with the lab's answers.
+    func chooseQuestions(by survey: LabSurvey) async throws -> (questions: Questionnaire, answers: Answers)
+    /// Sends the given requests (questions) to the lab, and returns its answers.
+    ///
+    /// The answers include the errors that the lab's services have logged.
+    ///
+    /// - Parameter seconds: How long the lab has been healthy. Errors that were logged before that time are ignored.
+    ///   With nil, all logged errors count.
+    func answers(to questions: Questionnaire, healthyFor seconds: Double?) async throws -> Answers
+}
+
+extension SystemUnderTest {
+    /// The same lab, if it can be surveyed; otherwise its verdicts say what was not checked.
+    package var surveyed: (any SurveyedSystem)? { self as? any SurveyedSystem }
 }
 
 extension SurveyedSystem {
+    package func brokenServices(since seconds: Double) async -> [BrokenService] { [] }
+    package func lack(shownBy step: StepRecord) async -> Explanation? { nil }
+    package func probeWithoutMachine() async throws -> String? { nil }
+    package func likelyCauses(of failure: String, since seconds: Double) async -> [String] { [] }
     package func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> { [] }
-}
-
-/// A profile that supports surveys, which read all services and data of its lab.
-package protocol SurveyedProfile: Profile {
-    /// Whether a case fails if its surveys before the fault and after the recovery differ.
-    ///
-    /// It is true from `schema: 3` of the manifest on. The machines are then also restarted after the recovery.
-    var judgesBySurvey: Bool { get }
-
-    /// Adds to a cache key all inputs, besides the checkpoint, that affect the result of a quiet run.
-    ///
-    /// - Parameter drillCase: The case whose backup the quiet run takes; nil if it takes no backup.
-    func addSurveyInputs(to key: inout CacheKey, withBackupOf drillCase: DrillCase?) throws
 }
 
 /// A lab has not become healthy after a boot.

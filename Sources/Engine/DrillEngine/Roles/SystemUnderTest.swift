@@ -63,7 +63,7 @@ public struct Unhealthy: Error, Explained, CustomStringConvertible {
     /// All failed checks, in one line.
     public let description: String
     /// The names of the failed checks, such as the probes of `profile.yml`.
-    let names: [String]
+    package let names: [String]
     package let explanation: Explanation
 
     /// Creates the error from one line for each failed check; the text before a line's first colon is the check's name.

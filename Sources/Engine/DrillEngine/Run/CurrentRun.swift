@@ -78,7 +78,7 @@ public actor CurrentRun {
     }
 
     /// Does the same as ``withLab(for:of:_:)`` for a case that is given only by its label.
-    nonisolated(nonsending) func withLab<Value>(
+    package nonisolated(nonsending) func withLab<Value>(
         labelled label: CaseLabel, of fixture: DrillFixture,
         _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
@@ -232,7 +232,7 @@ extension VerdictDraft {
     /// Adds to this unfinished verdict what is known about the case's spare sandbox.
     ///
     /// To save time, `drillctl watch` starts a spare sandbox before a case needs it. `drillctl run` never does.
-    fileprivate mutating func addDetails(of spare: SpareLab.Taken, profile: any Profile) {
+    fileprivate mutating func addDetails(of spare: SpareSandbox.Taken, profile: any Profile) {
         // The spare may have been surveyed while it waited. The case can then reuse that survey.
         if let reading = spare.reading, reading.isValid(for: profile) { earlyReading = reading }
         if spare.age > .seconds(60) {

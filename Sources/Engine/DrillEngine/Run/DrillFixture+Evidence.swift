@@ -58,9 +58,7 @@ extension DrillFixture {
     private func reachableHosts() -> [String]? {
         // When a change is applied, the lab first runs the old project (`environment`) and then the changed one
         // (`subject`). So the hosts that either of them lists are reachable at some time.
-        let hosts = [environment, subject].flatMap { project in
-            (project.profile as? any DownloadingProfile)?.hostsDuringDrills ?? []
-        }
+        let hosts = [environment, subject].flatMap(\.profile.abilities.hostsDuringDrills)
         return hosts.isEmpty ? nil : Set(hosts).sorted()
     }
 

@@ -21,14 +21,14 @@ public struct DrillFixture: Sendable {
     public let checkpoint: Checkpoint
 
     /// The project's commit when the profile's files were read; nil if that is not known.
-    var preparedAt: Commit?
+    package var preparedAt: Commit?
     /// The project that the evidence describes.
     ///
     /// This is usually the same as `environment`. When a change is applied, `subject` is the project with the change,
     /// and `environment` is the project before the change.
-    var subject: DrillEnvironment
+    package var subject: DrillEnvironment
     /// The object that prepares the next case's sandbox in advance, to save time; nil if none is prepared.
-    package var spare: SpareLab?
+    package var spare: SpareSandbox?
     /// Whether the software versions are read from the machines even if the cache has them.
     ///
     /// The check `Parity` sets this. It must compare the real machines with the versions that `parity.yml` lists.
@@ -75,7 +75,7 @@ public struct DrillFixture: Sendable {
     }
 
     /// Computes the digests of everything that a verdict depends on, such as the lab's files and the runbook.
-    func digests() throws -> Digests {
+    package func digests() throws -> Digests {
         let profile = subject.profile
         var digests = try subject.checkout.digests(of: profile)
         digests.image = checkpoint.description.digests["image"]

@@ -60,9 +60,9 @@ struct Inspection: Sendable {
     ///
     /// A result that agrees with `parity.yml` is cached, and is reused for 15 minutes.
     func cachedOrObserved(for fixture: DrillFixture) async throws -> Parity {
-        // Only a `SurveyedProfile` can list its inputs for a cache key. Any other profile gets no caching.
-        guard let profile = profile as? any SurveyedProfile else { return try await observe() }
-        let key = try cacheKey(of: fixture.checkpoint, profile: profile)
+        // Only a manifest lists its inputs for a cache key.
+        guard profile.abilities.schema != nil else { return try await observe() }
+        let key = try cacheKey(of: fixture.checkpoint)
         let cache = fixture.environment.cache
         if let data = try? await cache.data(kind: "parity", key: key),
             let cached = try? JSONDecoder().decode(Parity.self, from: data), cached.isRecent
@@ -77,11 +77,11 @@ struct Inspection: Sendable {
     }
 
     /// Returns a cache key that covers everything on which the observed versions depend.
-    private func cacheKey(of checkpoint: Checkpoint, profile: any SurveyedProfile) throws -> CacheKey {
+    private func cacheKey(of checkpoint: Checkpoint) throws -> CacheKey {
         var key = CacheKey()
         try key.add("checkpoint", file: checkpoint.entry.manifest)
         try key.add("declared", file: "\(profile.folder)/parity.yml")
-        try profile.addSurveyInputs(to: &key, withBackupOf: nil)
+        try profile.abilities.addSurveyInputs(&key, nil)
         key.add("engine", string: PackageVersion.number)
         // The host's kernel is part of the key, because containers run on it.
         key.add("kernel", string: HostFiles.text("/proc/version") ?? "")
@@ -101,8 +101,7 @@ struct Inspection: Sendable {
 
     /// Returns the stand-ins that are built into the profile and that its `parity.yml` does not list.
     private func builtInStandIns(missingFrom manifest: ParityManifest) -> [ParityManifest.Component] {
-        guard let profile = profile as? any StandInProfile else { return [] }
-        return profile.builtInStandIns.filter { standIn in manifest.component(standIn.component) == nil }
+        profile.abilities.standIns.filter { standIn in manifest.component(standIn.component) == nil }
     }
 
     /// Reads the version of each component from the machines, and returns the results in the order of `components`.

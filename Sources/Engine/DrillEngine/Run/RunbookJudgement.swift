@@ -4,17 +4,10 @@ package import Machines
 package import Operator
 package import Runbooks
 
-/// A profile that can list its lab's hosts, variables and programs, so that a runbook can be checked without a lab.
-package protocol CheckableProfile: Profile {
-    /// Returns the lab's hosts, variables and programs, without building or downloading anything.
-    func checked(cache: Cache?) -> CheckedProfile
-}
-
 extension Profile {
     /// Returns everything that the check of a runbook needs to know about this profile's lab.
     package func knowledge(cache: Cache) throws -> CheckedProfile {
-        let checkedProfile = (self as? any CheckableProfile)?.checked(cache: cache) ?? CheckedProfile()
-        return try checkedProfile.with(manualSteps: manualSteps(), production: production())
+        try abilities.checked(cache).with(manualSteps: manualSteps(), production: production())
     }
 }
 

@@ -1,10 +1,10 @@
-import DrillManifest
-import Evidence
+package import DrillManifest
+package import Evidence
 
 /// The facts for a verdict that are known before the case begins, such as the commit.
 public struct VerdictDraft: Sendable {
     /// The verdict, which does not name its drill and case yet.
-    var verdict = Verdict(drill: "", case: "")
+    package var verdict = Verdict(drill: "", case: "")
     /// The reason why no fault may be injected, which makes the case unproven; nil if the case may run.
     ///
     /// These are the possible reasons:
@@ -21,7 +21,7 @@ public struct VerdictDraft: Sendable {
     /// Returns the object that makes the quiet runs for a case; nil if the case has none.
     ///
     /// A quiet run has no fault, and so shows which data of the lab changes by itself.
-    var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
+    package var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
     /// Whether the case's sandbox is still needed after the verdict, as with `KEEP=1`.
     ///
     /// If false, the sandbox may be closed early, to make room on the host for a quiet run.
@@ -29,12 +29,12 @@ public struct VerdictDraft: Sendable {
     /// The survey that was taken while a sandbox, prepared in advance, waited for this case; nil if there is none.
     var earlyReading: EarlyReading?
     /// The values of the option `--may-differ`, which name what a change is allowed to alter.
-    var mayDiffer: [String] = []
+    package var mayDiffer: [String] = []
     private let began = ContinuousClock.now
     /// The run that the case belongs to.
-    let run: EvidenceRun
+    package let run: EvidenceRun
     /// The checkout that the drills run from; the user may edit it while they run.
-    let checkout: Checkout
+    package let checkout: Checkout
     /// Reads the folder of a sandbox's secrets, and returns each secret under its name.
     let secrets: @Sendable (_ folder: String) throws -> [String: String]
 

@@ -21,7 +21,7 @@ struct StartingOver {
     /// First come one or more interrupted runs, each of which begins at step 1. Then comes one complete run.
     ///
     /// - Returns: The output of each step that ran.
-    func follow(in lab: CaseLab, _ record: inout CaseRecord) async throws -> [String] {
+    func follow(in lab: CaseContext, _ record: inout CaseRecord) async throws -> [String] {
         let began = lab.now
         let interrupted = try await followWithInterruptions(in: lab, &record)
         if isInterruptedAfterEveryStep { noteStepsWithoutInterruption(in: &record) }
@@ -38,7 +38,7 @@ struct StartingOver {
     ///
     /// - Returns: The output of each step that ran, and the section without the finished steps that must not be
     ///   repeated.
-    private func followWithInterruptions(in lab: CaseLab, _ record: inout CaseRecord) async throws -> (
+    private func followWithInterruptions(in lab: CaseContext, _ record: inout CaseRecord) async throws -> (
         outputs: [String], sectionToRepeat: Section
     ) {
         let stepCount = plan.section.steps.count
@@ -70,7 +70,7 @@ struct StartingOver {
     /// That is normally right after the first step that has not run before.
     ///
     /// - Parameter repeatedSteps: How many steps at the beginning of the section have run before.
-    private func playerThatStops(afterRepeating repeatedSteps: Int, in lab: CaseLab) -> SectionPlayer {
+    private func playerThatStops(afterRepeating repeatedSteps: Int, in lab: CaseContext) -> SectionPlayer {
         let passBegan = lab.now
         var stoppingPlayer = player
         stoppingPlayer.goesOn = { [onlyBreak] stepsDone in
@@ -97,7 +97,7 @@ struct StartingOver {
     /// Without this wait, the drill could miss two mistakes:
     /// - A step works like a toggle: its second run breaks the lab, and its third run repairs the lab again.
     /// - The last run restores a backup again. That loses data only if clients have written since the previous restore.
-    private func waitUntilRecovered(_ lab: CaseLab) async throws {
+    private func waitUntilRecovered(_ lab: CaseContext) async throws {
         try await Settle(fault: nil, expectation: scenario.expect, plan: plan).awaitService(in: lab)
     }
 
@@ -158,9 +158,9 @@ struct LearnUsualChanges: Phase {
     /// Surveys the healthy lab a second time, to learn which data the ledger's clients change.
     ///
     /// Later, these changes are ignored when the drill asks whether a step of the runbook has changed the lab.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async {
         guard needsToKnowWhichStepsChangeLab, record.surveysData,
-            let system = lab.system as? any SurveyedSystem, let first = record.survey?.before
+            let system = lab.system.surveyed, let first = record.survey?.before
         else { return }
         await lab.stepWatch.learn(since: first) { try? await system.survey(withData: true, after: first) }
     }

@@ -1,3 +1,5 @@
+import DrillEngine
+
 /// Finds the memory limits that a change adds or lowers.
 ///
 /// Some lab machines do not enforce memory limits. A limit that is too low then goes unnoticed in the lab.

@@ -3,6 +3,7 @@ import DrillManifest
 import Evidence
 import LabInfrastructure
 import Machines
+package import ManifestRuntime
 
 /// A change of nothing but planned-only roots, which their plans judge without any machine.
 package struct PlannedChange: Sendable {

@@ -7,6 +7,7 @@ import Judges
 import LabInfrastructure
 import LabTools
 package import Machines
+import ManifestRuntime
 
 extension ProfileChange {
     /// Finds out what the lab will not be able to show, without starting it, and returns a line for each such thing.

@@ -1,4 +1,5 @@
 import DrillEngine
+import ManifestRuntime
 package import Surveys
 
 extension ProfileChange {

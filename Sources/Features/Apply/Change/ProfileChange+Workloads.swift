@@ -1,11 +1,12 @@
 import Boundary
-package import DrillEngine
+import DrillEngine
 import DrillManifest
 import EmbeddedPython
 import Foundation
 package import Judges
 import LabComponents
 package import Machines
+import ManifestRuntime
 
 extension ProfileChange {
     package func applicationsWithOwedHooks(in sandbox: Sandbox) async throws -> [String] {

@@ -8,10 +8,11 @@ package import Judges
 import LabInfrastructure
 import LabTools
 package import Machines
+package import ManifestRuntime
 package import Surveys
 
 /// What the working trees have changed in a profile, and in the clones that it seeds, since their base revisions.
-package struct ProfileChange: AppliedChange {
+package struct ProfileChange: Sendable {
     package let base: String
     /// The profile as the base has it.
     package let before: ManifestProfile
@@ -79,7 +80,7 @@ package struct ProfileChange: AppliedChange {
             : rollout.names.joined(separator: ", ")
     }
 
-    package var reverted: any AppliedChange {
+    package var reverted: ProfileChange {
         var back = self
         back.after = before
         back.rollout = Rollout(
@@ -93,8 +94,7 @@ package struct ProfileChange: AppliedChange {
     package var settling: Duration { after.manifest.settle * slowdown }
 
     package var rules: RecoveryRules {
-        var rules = RecoveryRules(areEnforced: true)
-        rules.accountsForDamage = true
+        var rules = RecoveryRules(schema: .four)
         rules.mayDiffer = mayDiffer
         // A lab in which no drill may reboot is known not to survive that.
         let reasons = before.cases.map(\.declared.skipRestart)
@@ -104,7 +104,7 @@ package struct ProfileChange: AppliedChange {
 
     package var newRecord: ChangeRecord {
         var record = ChangeRecord(
-            isEnforced: max(before.manifest.version, after.manifest.version).judgesChangesBySurvey,
+            schema: max(before.manifest.version, after.manifest.version),
             drills: Dictionary(grouping: after.cases.filter(\.realBackups.isEmpty), by: \.declared.drill)
                 .mapValues { Targets(joining: $0.map(\.targets)) },
             fileCount: files.count)
@@ -184,7 +184,7 @@ package struct ProfileChange: AppliedChange {
     }
 
     package func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem {
-        ManifestSystem(profile: after, testbed: try after.testbed(in: sandbox), base: before)
+        try after.system(in: sandbox, changedFrom: before)
     }
 
     package func origins(of first: LabSurvey, in sandbox: Sandbox) throws -> Origins {

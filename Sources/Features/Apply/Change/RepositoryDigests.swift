@@ -1,5 +1,6 @@
 import DrillManifest
 import Foundation
+import ManifestRuntime
 import Surveys
 
 extension ManifestProfile {

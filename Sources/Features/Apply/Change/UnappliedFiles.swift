@@ -6,6 +6,7 @@ import Foundation
 import Judges
 import LabInfrastructure
 import LabTools
+import ManifestRuntime
 import StrictYAML
 
 /// Finds the changed files that could not take effect in a lab, and says why.

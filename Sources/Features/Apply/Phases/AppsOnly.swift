@@ -1,4 +1,5 @@
 import Basics
+import DrillEngine
 import Evidence
 import Judges
 import Surveys
@@ -7,7 +8,7 @@ import Surveys
 struct FindChangedApps: Phase {
     let cause = Verdict.Cause.survey
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, rules.skipRestart == nil, !lab.secretStore.hasChanged() else {
             return
         }
@@ -19,11 +20,11 @@ struct FindChangedApps: Phase {
 /// Gives the changed apps new pods, and checks the lab again as after a reboot.
 struct ReplacePods: Phase {
     let cause = Verdict.Cause.restart
-    let change: any AppliedChange
+    let change: ProfileChange
     let deployments: [String]
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard let system = lab.system as? any SurveyedSystem else { return }
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        guard let system = lab.system.surveyed else { return }
         lab.say("replacing the pods of \(deployments.inWords), to check that the change survives a restart")
         let watch = HopeWatch(of: system, ignoring: record.crashes.restless)
         try await Reboot(timeout: change.settling).check(system, in: lab, &record) { record in

@@ -1,3 +1,4 @@
+import DrillEngine
 import Evidence
 import Judges
 import Machines
@@ -6,7 +7,7 @@ import Surveys
 /// Records the rules for judging a change.
 struct BeginChange: Phase {
     let cause = Verdict.Cause.start
-    let change: any AppliedChange
+    let change: ProfileChange
     let sections: [String: String]
     /// Whether the change may lose the data that the user has listed with `--may-differ`.
     ///
@@ -14,7 +15,7 @@ struct BeginChange: Phase {
     let keepsDeclarations: Bool
 
     /// Records what the change is allowed to alter, and what is known about the change in advance.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.rules = change.rules
         let isAppliedSecondTime = !keepsDeclarations
         if isAppliedSecondTime {
@@ -33,10 +34,10 @@ struct BeginChange: Phase {
 /// This phase runs before the first survey. Otherwise, the files that it alters would look like effects of the change.
 struct OfferPackages: Phase {
     let cause = Verdict.Cause.start
-    let change: any AppliedChange
+    let change: ProfileChange
     let fixture: DrillFixture
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         try await provingNothing(cause, "the lab could not get the new packages") {
             try await change.offerNewPackages(
                 in: lab.system.sandbox, builtBy: fixture.builder,
@@ -48,15 +49,15 @@ struct OfferPackages: Phase {
 /// Records measurements of the base, which is the lab without the change, for later comparisons.
 ///
 /// The measurements were taken in a separate sandbox.
-struct AddUnchangedLab: Phase {
+struct AddBaseMeasurements: Phase {
     let cause = Verdict.Cause.start
     let explainsFailure = true
-    let base: UnchangedLab
+    let base: BaseMeasurements
 
     /// Records two measurements of the lab without the change: its quiet runs, and what its backup jobs save.
     ///
     /// If the jobs could not be measured, the case is unproven.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.survey?.plainRuns = base.plainRuns
         do { record.change?.savedBefore = try base.saved.get() } catch { record.doubts.append(error) }
     }
@@ -68,16 +69,16 @@ struct AddUnchangedLab: Phase {
 /// after the restore, and the new survey replaces the old one.
 struct SurveyBase: Phase {
     let cause = Verdict.Cause.start
-    let change: any AppliedChange
+    let change: ProfileChange
 
     /// Surveys the lab before the change, and meanwhile finds out which machines already refuse an SSH login.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // With `drillctl apply --after DRILL`, this phase runs twice: before and after DRILL restores a backup. Keep
         // the survey from before the restore, to find out which data the restore has added.
         let beforeRestore = record.survey.take()?.before
-        guard let system = lab.system as? any SurveyedSystem else { return }
+        guard let system = lab.system.surveyed else { return }
         async let refusedLogins = change.refusedLogins(in: system.sandbox)
-        try await record.doubting(.survey, "the base's lab could not be surveyed") { record in
+        try await record.unprovenIfThrowing(.survey, "the base's lab could not be surveyed") { record in
             let began = lab.now
             let before = try await system.settledSurvey()
             record.survey = SurveyRecord(before: before, plainRuns: [])
@@ -92,13 +93,13 @@ struct SurveyBase: Phase {
 struct SurveyChange: Phase {
     let cause = Verdict.Cause.check
     let explainsFailure = true
-    let change: any AppliedChange
+    let change: ProfileChange
 
     /// Surveys the changed lab, and compares it with the survey from before the change.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let first = record.survey?.before else { return }
-        // `doubting` catches an error of this block, and records it as a reason for the verdict `unproven`.
-        try await record.doubting(.survey, "the lab could not be surveyed after the change") { record in
+        try await record.unprovenIfThrowing(.survey, "the lab could not be surveyed after the change") {
+            record in
             // To tell settings from data, the comparison must know what created each file.
             let origins = try originsOfFiles(surveyedAs: first, in: lab, record)
             record.survey?.origins = origins
@@ -112,7 +113,7 @@ struct SurveyChange: Phase {
     /// Finds out what created the lab's files, such as a playbook or a backup job.
     ///
     /// The survey uses this to tell settings from data.
-    private func originsOfFiles(surveyedAs first: LabSurvey, in lab: CaseLab, _ record: CaseRecord) throws
+    private func originsOfFiles(surveyedAs first: LabSurvey, in lab: CaseContext, _ record: CaseRecord) throws
         -> Origins
     {
         var origins = try change.origins(of: first, in: lab.system.sandbox)
@@ -130,12 +131,12 @@ struct SurveyChange: Phase {
 struct LogIn: Phase {
     let cause = Verdict.Cause.check
     let explainsFailure = true
-    let change: any AppliedChange
+    let change: ProfileChange
 
     /// Tries a new SSH login on each machine, and records the errors.
     ///
     /// This phase runs again after a reboot. A machine that has refused a login before keeps its earlier error.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let earlier = record.change?.refusedAfter ?? [:]
         record.change?.refusedAfter = try await change.refusedLogins(in: lab.system.sandbox)
             .merging(earlier) { _, earlierError in earlierError }
@@ -149,9 +150,10 @@ struct RunJobs: Phase {
     let cause = Verdict.Cause.backup
     let jobs: any ScheduledJobs
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let surveyAfterChange = record.survey?.readings.first?.after else { return }
-        try await record.doubting(cause, "it is not known what the jobs save after the change") { record in
+        try await record.unprovenIfThrowing(cause, "it is not known what the jobs save after the change") {
+            record in
             var saved = try await lab.runJobs(jobs, surveyedAs: surveyAfterChange, &record)
             if let change = record.change, let base = change.savedBefore {
                 saved.add(change.unaffectedJobs, as: base)
@@ -167,10 +169,10 @@ struct RunJobs: Phase {
 /// scheduled jobs have run.
 struct RebootOrSurvey: Phase {
     let cause = Verdict.Cause.survey
-    let change: any AppliedChange
+    let change: ProfileChange
 
     /// Reboots the changed lab if that is required, and otherwise repeats the survey if it is out of date.
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // Both checks below build on the survey after the change. If that survey is missing, skip them.
         let wasSurveyedAfterChange = record.survey?.readings.isEmpty == false
         guard wasSurveyedAfterChange else { return }
@@ -192,20 +194,6 @@ struct RebootOrSurvey: Phase {
             try await LogIn(change: change).run(in: lab, &record)
         } else if mayHaveChangedSinceSurvey, !record.hasRestarted {
             try await Survey(settling: change.settling).run(in: lab, &record)
-        }
-    }
-}
-
-extension CaseRecord {
-    /// Runs `body`, and records its error instead of throwing it, so that the other checks can go on.
-    ///
-    /// The error is added to `doubts`, the list of reasons why the case is unproven. The reason reads "<message>:
-    /// <error>".
-    mutating func doubting(
-        _ cause: Verdict.Cause, _ message: String, _ body: (inout CaseRecord) async throws -> Void
-    ) async throws {
-        do { try await body(&self) } catch  where !Task.isCancelled {
-            doubts.append(.unproven(cause, "\(message): \(error)"))
         }
     }
 }

@@ -1,3 +1,4 @@
+import DrillEngine
 import Evidence
 import Judges
 import Surveys
@@ -5,11 +6,11 @@ import Surveys
 /// Reads the workloads of a cluster before a change.
 struct ReadWorkloads: Phase {
     let cause = Verdict.Cause.start
-    let change: any AppliedChange
+    let change: ProfileChange
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard record.survey?.before.items(.node).isEmpty == false else { return }
-        try await record.doubting(.answers, "the base's workloads could not be read") { record in
+        try await record.unprovenIfThrowing(.answers, "the base's workloads could not be read") { record in
             let reading = try await change.workloads(in: lab.system.sandbox)
             record.change?.workloads = WorkloadRecord(
                 before: reading.workloads, oldContainers: reading.containers)
@@ -20,11 +21,11 @@ struct ReadWorkloads: Phase {
 /// Reads the workloads again, and tries the probes of each new container, whose delay may be longer than the case.
 struct TryWorkloads: Phase {
     let cause = Verdict.Cause.answers
-    let change: any AppliedChange
+    let change: ProfileChange
 
-    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard var workloads = record.change?.workloads else { return }
-        try await record.doubting(cause, "the changed workloads could not be tried") { record in
+        try await record.unprovenIfThrowing(cause, "the changed workloads could not be tried") { record in
             let sandbox = lab.system.sandbox
             let began = lab.now
             let reading = try await change.workloads(in: sandbox)

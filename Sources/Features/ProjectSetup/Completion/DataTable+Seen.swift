@@ -1,4 +1,3 @@
-import DrillComponents
 package import DrillEngine
 import DrillManifest
 package import Evidence
@@ -6,6 +5,7 @@ import Foundation
 import JobWatching
 import Ledger
 import Machines
+import ManifestRuntime
 import Surveys
 
 extension DataTable {
@@ -17,7 +17,7 @@ extension DataTable {
         guard let profile = environment.profile as? ManifestProfile else { return nil }
         var coverage: DataCoverage?
         do {
-            try await ScratchLab.with(environment.prepare()) { scratch in
+            try await ScratchSandbox.with(environment.prepare()) { scratch in
                 // A job cannot be seen to save a store that is empty.
                 let clients = try LedgerClients(
                     in: scratch.system.sandbox,
@@ -25,7 +25,7 @@ extension DataTable {
                     epoch: Monotonic.nanoseconds, stores: scratch.system.stores)
                 try? await clients.begin()
                 try? await clients.end()
-                let lab = RunningLab(try profile.testbed(in: scratch.system.sandbox), of: profile)
+                let lab = LabAccess(try profile.testbed(in: scratch.system.sandbox), of: profile)
                 let stores =
                     try await profile.manifest.base == nil
                     ? StoreSearch(survey: scratch.survey(), machines: lab.machines).candidates

@@ -1,11 +1,12 @@
 import Boundary
-import DrillComponents
 import DrillEngine
 import DrillManifest
 import Evidence
 import Foundation
 import JobWatching
+import LabInfrastructure
 import Machines
+import ManifestRuntime
 import Runbooks
 import StrictYAML
 import Surveys
@@ -23,7 +24,7 @@ struct LabContents: Sendable {
     var gaps: [String] = []
 
     /// Adds the stores that work, and names the data that has none.
-    mutating func addStores(foundBy search: StoreSearch, in lab: RunningLab) async throws {
+    mutating func addStores(foundBy search: StoreSearch, in lab: LabAccess) async throws {
         let tried = try await search.tryAll(in: lab)
         data += tried.data
         gaps += tried.gaps
@@ -40,7 +41,7 @@ struct LabContents: Sendable {
 struct DraftCompletion {
     private var profile: ManifestProfile
     private let project: Checkout
-    private let lab: RunningLab
+    private let lab: LabAccess
     private var edit: ProjectEdit
     private var result = NewProject.Result()
 
@@ -50,7 +51,7 @@ struct DraftCompletion {
     init?(of name: String, in repository: String) throws {
         let project = Checkout(path: repository)
         // A draft that no longer fits the repository is written again.
-        guard let profile = try? Self.profile(name, of: project), let lab = try RunningLab(of: profile) else {
+        guard let profile = try? Self.profile(name, of: project), let lab = try LabAccess(of: profile) else {
             return nil
         }
         self.profile = profile
@@ -134,15 +135,15 @@ struct DraftCompletion {
     }
 
     /// A lab that has never booted may run units that no boot starts, and no drill could begin with their probes.
-    private mutating func tryLab(in environment: () throws -> DrillEnvironment) async throws -> TriedLab {
+    private mutating func tryLab(in environment: () throws -> DrillEnvironment) async throws -> WorkingParts {
         let started = try await PlayCheck(of: profile, cache: .standard()).startedUnits
-        guard !lab.hasBooted else { return try await TriedLab(lab, started: started) }
+        guard !lab.hasBooted else { return try await WorkingParts(lab, started: started) }
         result.notes.append(
             "\(lab.id) has never been rebooted, so the probes come from a new lab after its boot; "
                 + "what no boot starts has no probe")
-        return try await ScratchLab.with(environment().prepare()) { [profile] scratch in
-            try await TriedLab(
-                RunningLab(profile.testbed(in: scratch.system.sandbox), of: profile), started: started)
+        return try await ScratchSandbox.with(environment().prepare()) { [profile] scratch in
+            try await WorkingParts(
+                LabAccess(profile.testbed(in: scratch.system.sandbox), of: profile), started: started)
         }
     }
 

@@ -1,6 +1,6 @@
-import DrillComponents
 import Evidence
 import JobWatching
+import LabInfrastructure
 import Runbooks
 import StrictYAML
 

@@ -1,5 +1,5 @@
-import DrillComponents
 import JobWatching
+import LabInfrastructure
 import StrictYAML
 import Surveys
 

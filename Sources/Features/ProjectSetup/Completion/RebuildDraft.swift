@@ -1,6 +1,6 @@
 import Boundary
-import DrillComponents
 import JobWatching
+import LabComponents
 import Runbooks
 import Surveys
 

@@ -1,4 +1,3 @@
-import DrillComponents
 import JobWatching
 import Runbooks
 import StrictYAML

@@ -1,7 +1,8 @@
 import Boundary
-import DrillComponents
 import DrillManifest
 import JobWatching
+import LabInfrastructure
+import ManifestRuntime
 import Runbooks
 
 extension ScheduledJob {

@@ -1,8 +1,8 @@
-import DrillComponents
 import DrillEngine
 import DrillManifest
 import JobWatching
 import Machines
+import ManifestRuntime
 import Runbooks
 import StrictYAML
 import Surveys
@@ -20,7 +20,7 @@ struct SectionTrials {
         case outcome(Outcome)
         case restore(Observation)
         /// The section is tried once more after a loss; the outcome counts if that shows no more.
-        case retry(after: TrialLab.Loss, or: Outcome)
+        case retry(after: RestoreTrial.Loss, or: Outcome)
     }
 
     private(set) var notes: [String] = []
@@ -47,14 +47,14 @@ struct SectionTrials {
     mutating func run(
         _ sections: [Section], in fixture: DrillFixture, report: (Section, Outcome) throws -> Void
     ) async throws {
-        var left: [(section: Section, retry: (loss: TrialLab.Loss, outcome: Outcome)?)] = sections.map {
+        var left: [(section: Section, retry: (loss: RestoreTrial.Loss, outcome: Outcome)?)] = sections.map {
             ($0, nil)
         }
         var waiting: [(section: Section, seen: Observation, jobs: DataCoverage)] = []
         let byHand = ScheduledJob.byHand(among: sections, of: profile)
         while !left.isEmpty {
-            try await ScratchLab.with(fixture) { scratch in
-                var lab = try await TrialLab(
+            try await ScratchSandbox.with(fixture) { scratch in
+                var lab = try await RestoreTrial(
                     scratch, of: profile, contents: contents, byHand: byHand, playsTime: playsTime)
                 let jobs = lab.backups.coverage
                 coverage = coverage ?? jobs
@@ -138,7 +138,7 @@ struct SectionTrials {
     }
 
     private func finding(
-        on section: Section, retry: (loss: TrialLab.Loss, outcome: Outcome)?, in lab: inout TrialLab
+        on section: Section, retry: (loss: RestoreTrial.Loss, outcome: Outcome)?, in lab: inout RestoreTrial
     ) async throws -> TrialResult {
         let seen: Observation
         do { seen = try await lab.observe(section, after: retry?.loss) } catch let error as NotYet {

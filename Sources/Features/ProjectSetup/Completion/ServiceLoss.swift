@@ -1,6 +1,7 @@
 import Basics
-import DrillComponents
 import JobWatching
+import LabComponents
+import LabInfrastructure
 import Surveys
 
 /// All data of the services that a section restores.

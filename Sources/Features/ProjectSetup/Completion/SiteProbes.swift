@@ -1,8 +1,9 @@
 import Basics
-import DrillComponents
 import EmbeddedPython
 import Foundation
 import JobWatching
+import LabComponents
+import LabInfrastructure
 import StrictYAML
 import Surveys
 
@@ -28,7 +29,7 @@ struct SiteProbes {
     }
 
     /// The first probe is that of the port itself, if it answers without a site's name.
-    mutating func probes(of port: LabSurvey.Item, in lab: RunningLab) async -> [(
+    mutating func probes(of port: LabSurvey.Item, in lab: LabAccess) async -> [(
         name: String, yaml: String
     )] {
         let isLocal = port.about["reach"] == "local"
@@ -65,7 +66,7 @@ struct SiteProbes {
         return probes
     }
 
-    private func sites(behind port: LabSurvey.Item, at host: String, in lab: RunningLab) async -> [Site] {
+    private func sites(behind port: LabSurvey.Item, at host: String, in lab: LabAccess) async -> [Site] {
         let unit = String(port.about["unit", default: ""].prefix { !"@.".contains($0) })
         let program = Python.Components.sites
         let words = [
@@ -77,7 +78,7 @@ struct SiteProbes {
     }
 
     /// The probe as the component `http`; nil if a plain request gets another status, as with a redirect or a private CA.
-    private func component(for url: String, giving status: Int, on machine: String?, in lab: RunningLab) async
+    private func component(for url: String, giving status: Int, on machine: String?, in lab: LabAccess) async
         -> String?
     {
         let request = LabCommand("curl -sS -m 5 -o /dev/null -w %{http_code} \(url.asShellWord)", on: machine)
@@ -88,7 +89,7 @@ struct SiteProbes {
 
     /// The first way that gets a page, or else the first that gets an answer.
     private func bestAnswer(
-        of site: Site, port: String, by ways: [(host: String, machine: String?)], in lab: RunningLab
+        of site: Site, port: String, by ways: [(host: String, machine: String?)], in lab: LabAccess
     ) async -> (status: Int, probe: String)? {
         guard let scheme = site.scheme else { return nil }
         var first: (status: Int, probe: String)?

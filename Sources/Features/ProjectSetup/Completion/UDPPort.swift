@@ -16,7 +16,7 @@ struct UDPPort: Equatable {
         done
         """#
 
-    static func all(in lab: RunningLab) async throws -> [UDPPort] {
+    static func all(in lab: LabAccess) async throws -> [UDPPort] {
         let lines = try await lab.lines(on: lab.machines) { _ in list }
         return lab.machines.flatMap { all(in: lines[$0] ?? [], on: $0) }
     }

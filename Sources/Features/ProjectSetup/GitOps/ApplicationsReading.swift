@@ -1,7 +1,7 @@
 import Boundary
-import DrillComponents
 import DrillManifest
 import Foundation
+import LabInfrastructure
 
 /// What a repository's Argo CD Applications deploy and need, as `Sources/Python/gitops/reading` finds it.
 struct ApplicationsReading: Decodable {

@@ -1,6 +1,7 @@
 import Basics
-import DrillComponents
 import JobWatching
+import LabComponents
+import LabInfrastructure
 import Runbooks
 
 /// The drill for a section that reverts a commit.
@@ -28,7 +29,7 @@ struct BadCommitDraft: Sendable {
 }
 
 extension BadCommitDraft {
-    init(in lab: RunningLab) async throws {
+    init(in lab: LabAccess) async throws {
         applications = try await lab.lines(of: LabCommand("\(GitOps.program) breakable")).compactMap {
             $0.wholeMatch(of: /(\S+) (\S+)/).map { (String($0.1), String($0.2)) }
         }

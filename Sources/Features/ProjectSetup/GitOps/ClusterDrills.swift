@@ -1,4 +1,3 @@
-import DrillComponents
 import Runbooks
 import StrictYAML
 

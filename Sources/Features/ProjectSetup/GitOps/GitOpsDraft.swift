@@ -1,5 +1,5 @@
-import DrillComponents
 import DrillManifest
+import LabInfrastructure
 import StrictYAML
 
 /// The texts that `drillctl init` writes and prints for a repository of Argo CD Applications.

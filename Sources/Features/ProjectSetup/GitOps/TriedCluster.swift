@@ -1,4 +1,3 @@
-import DrillComponents
 import DrillEngine
 import DrillManifest
 import Foundation
@@ -8,10 +7,10 @@ import Surveys
 
 /// The probes and stores of a running cluster that have worked when they were tried.
 struct TriedCluster {
-    private let lab: RunningLab
+    private let lab: LabAccess
     private(set) var contents = LabContents()
 
-    init(_ lab: RunningLab) async throws {
+    init(_ lab: LabAccess) async throws {
         self.lab = lab
         let objects = try await ClusterObjects.read("pods,ingresses,ingressroutes.traefik.io", in: lab)
         contents.probes = objects.pods.map { $0.name.prefix { $0 != "/" } }.distinct.map {

@@ -1,5 +1,5 @@
-import DrillComponents
 import DrillManifest
+import LabInfrastructure
 
 /// The hosts outside from which tasks download.
 struct DownloadedHosts {

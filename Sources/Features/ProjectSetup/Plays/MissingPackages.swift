@@ -1,6 +1,6 @@
 import Boundary
-import DrillComponents
 import Foundation
+import LabInfrastructure
 
 /// The packages that plays install, and that Debian does not have.
 enum MissingPackages {

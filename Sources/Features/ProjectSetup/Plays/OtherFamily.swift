@@ -1,4 +1,4 @@
-import DrillComponents
+import LabInfrastructure
 import StrictYAML
 
 /// A task that was written for a family of Linux which no machine can be, as its package manager shows.

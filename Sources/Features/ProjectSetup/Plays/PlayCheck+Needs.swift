@@ -1,6 +1,6 @@
 import Boundary
-import DrillComponents
 import DrillManifest
+import LabInfrastructure
 import Machines
 import StrictYAML
 

@@ -1,7 +1,7 @@
 import Basics
 import Boundary
-import DrillComponents
 import DrillManifest
+import LabInfrastructure
 import Machines
 import Runbooks
 

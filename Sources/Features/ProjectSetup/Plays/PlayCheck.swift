@@ -1,8 +1,9 @@
 import Boundary
-package import DrillComponents
 import DrillManifest
 import Foundation
+import LabInfrastructure
 package import Machines
+package import ManifestRuntime
 import StrictYAML
 
 /// Has Ansible read a profile's inventories and playbooks, without a machine and without a network.

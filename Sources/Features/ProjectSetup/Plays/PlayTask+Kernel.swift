@@ -1,4 +1,4 @@
-import DrillComponents
+import LabInfrastructure
 
 extension PlayTask {
     /// What it does that only a kernel of the machine's own can do, such as "load the module overlay".

@@ -1,5 +1,5 @@
 import Basics
-import DrillComponents
+import LabInfrastructure
 
 /// What makes a Debian machine fit for plays that were written for another system; it runs before them.
 struct Preparation {

@@ -1,4 +1,4 @@
-import DrillComponents
+import LabInfrastructure
 import Runbooks
 import StrictYAML
 

@@ -1,4 +1,4 @@
-import DrillComponents
+import LabInfrastructure
 
 /// The Ansible that a new profile asks for.
 struct AnsibleChoice {

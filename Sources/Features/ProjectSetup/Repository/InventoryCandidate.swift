@@ -1,6 +1,6 @@
-import DrillComponents
 import DrillManifest
 import Foundation
+import LabInfrastructure
 import Runbooks
 
 /// A file or folder that may be production's inventory.

@@ -1,5 +1,5 @@
 import Basics
-import DrillComponents
+import LabInfrastructure
 
 /// The playbooks that build the lab, told from what they do and then from their names.
 struct PlaybookChoice {

@@ -7,11 +7,16 @@ extension ProfileMaterials {
 
     /// Folders of `Sources/` that no verdict depends on; a change in any other one outdates the verdicts.
     package static let bystanders = [
-        "GameDay", "Gate", "LiveLab", "Report", "drill-gate", "drillctl",
+        "Features/Forward", "Features/GameDay", "Features/Watch", "Judging/Gate", "Judging/Report",
+        "Programs/drill-gate", "Programs/drillctl",
     ]
+    /// The same in a commit of version 1.7 or older, which has no layers.
+    private static let olderBystanders = ["GameDay", "Gate", "LiveLab", "Report", "drill-gate", "drillctl"]
 
-    /// The drills and their cases, as far as they are Swift.
-    private static let drills = ["Drills", "Sources/DrillKit/Experiments"]
+    /// The drills and their cases, as far as they are Swift; the last folder is that of 1.7 and older.
+    private static let drills = [
+        "Drills", "Sources/Labs/DrillKit/Experiments", "Sources/DrillKit/Experiments",
+    ]
 
     /// Whether a path, relative to the project, belongs to a part.
     package func contains(_ path: String, in part: Part) -> Bool {
@@ -23,7 +28,8 @@ extension ProfileMaterials {
         case .drill: !isUsers && path.lies(in: Self.drills)
         case .harness:
             !isUsers && path.lies(in: SourceDigest.harness + own("human.yml", "offsite", Self.manifest))
-                && !path.lies(in: Self.bystanders.map { "Sources/\($0)" } + Self.drills)
+                && !path.lies(
+                    in: (Self.bystanders + Self.olderBystanders).map { "Sources/\($0)" } + Self.drills)
         }
     }
 

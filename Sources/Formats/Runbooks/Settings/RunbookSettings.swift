@@ -51,7 +51,7 @@ public struct RunbookSettings: Sendable, Hashable {
     package private(set) var isBorrowed = false
     /// The machines' addresses, by those of production that they replace; they are the lab's and no section's.
     package var replacedAddresses: [String: String] = [:]
-    package var lab = KnownLab()
+    package var lab = LabFacts()
 
     /// The settings of a profile that has none.
     public init() {}

@@ -50,7 +50,7 @@ struct Wording: Sendable {
     let standIns = Memo<[(Range<Int>, Block.Likelihood)]>()
 
     /// The built-in languages, and those of the settings.
-    init(adding more: [Language] = [], lab: KnownLab = KnownLab()) {
+    init(adding more: [Language] = [], lab: LabFacts = LabFacts()) {
         languages = Language.builtIn + more
         machines = lab.machines
         asHosts = (

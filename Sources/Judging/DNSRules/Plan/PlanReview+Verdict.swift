@@ -1,10 +1,10 @@
 import Basics
-import Evidence
+package import Evidence
 import Judges
 
 extension PlanReview {
     /// The checks of the gate `Plan` for one root.
-    var checks: [Verdict.Check] {
+    package var checks: [Verdict.Check] {
         let ofRules = Rule.allCases.map { rule in
             let breaches = breaches(of: rule)
             let isDeclared = rule == .mail && changes.contains(where: \.isDeclared)
@@ -24,7 +24,7 @@ extension PlanReview {
     }
 
     /// Adds its warnings, its advice and its effects on DNS to a verdict.
-    func describe(in verdict: inout Verdict) {
+    package func describe(in verdict: inout Verdict) {
         for finding in findings where finding.result == .warning {
             verdict.warn("\(finding)\(finding.difference.map { " (\($0))" } ?? "").")
         }

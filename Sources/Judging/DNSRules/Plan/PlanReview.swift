@@ -22,8 +22,8 @@ package struct PlanReview: Sendable {
 
     /// One resource that the plan does something to.
     package struct ReviewedResource: Sendable, Encodable, CustomStringConvertible {
-        let action: PlannedAction
-        let address: String
+        package let action: PlannedAction
+        package let address: String
         let record: Record?
         let refusals: [Refusal]
         /// If it takes a mail record away, the entry of `--may-differ` that allows this.

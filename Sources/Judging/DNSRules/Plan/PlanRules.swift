@@ -1,5 +1,5 @@
 import Basics
-import StrictYAML
+package import StrictYAML
 import Surveys
 
 /// What a plan may not do.
@@ -13,14 +13,14 @@ package struct PlanRules: Sendable {
     /// The DNS changes that are meant, such as `dns: MX example.org`.
     package var mayDiffer: [String] = []
     /// Whether a zone that no longer works is only a warning, as under older schemas unless the rules are strict.
-    var toleratesFaults = false
+    package var toleratesFaults = false
 
     /// Rules that protect nothing and allow no DNS change.
     package init() {}
 
-    static let keys = ["protected", "throwawayZone", "strict"]
+    package static let keys = ["protected", "throwawayZone", "strict"]
 
-    init(_ keys: YAMLMapping) throws {
+    package init(_ keys: YAMLMapping) throws {
         protected = try (keys["protected"]?.oneOrMany() ?? []).map { node in
             let text = try node.string()
             guard let pattern = ResourcePattern(text) else {

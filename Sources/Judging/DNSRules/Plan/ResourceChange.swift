@@ -11,14 +11,14 @@ package enum PlannedAction: String, Sendable, Encodable, CaseIterable {
 }
 
 /// One resource in a plan, with the few attributes that the rules read.
-struct ResourceChange: Sendable {
+package struct ResourceChange: Sendable {
     let address: ResourceAddress
     /// Its address in the state, which differs after a `moved` block.
     let previousAddress: ResourceAddress
     let type: String
     let action: PlannedAction
     /// Nil if it is created.
-    let before: Attributes?
+    package let before: Attributes?
     /// Nil if it is deleted or forgotten.
     let after: Attributes?
 
@@ -53,7 +53,7 @@ struct ResourceChange: Sendable {
 
 extension ResourceChange {
     /// The attributes of a resource before or after its change.
-    struct Attributes: Sendable {
+    package struct Attributes: Sendable {
         private let values: Fields?
         private let unknown: Fields?
         private let sensitive: Fields?

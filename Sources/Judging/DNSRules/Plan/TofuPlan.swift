@@ -4,7 +4,7 @@ package import Foundation
 /// The changes in a plan, as `tofu show -json` prints it.
 package struct TofuPlan: Sendable {
     /// One for each managed resource, also for those that stay as they are.
-    let changes: [ResourceChange]
+    package let changes: [ResourceChange]
 
     /// Reads a plan; `name` is what errors call it.
     ///

@@ -1,4 +1,5 @@
 import Basics
+import DrillManifest
 import Evidence
 import Questions
 import Surveys
@@ -23,11 +24,10 @@ struct AnswersCheck: Check {
         check.fill(&verdict)
         let usedEntriesOfMayDiffer = check.differences.flatMap { $0.entries(among: judged.declarations) }
         // With a manifest that is older than `schema: 4`, the objections of this check are only warnings.
-        let hasSchema4 = judged.record.rules?.accountsForDamage == true
         return CheckResult(
             name: "answers", objections: [check.failure, check.doubt].compactMap(\.self),
             success: check.success, usedDeclarations: usedEntriesOfMayDiffer,
-            isEnforced: judged.isEnforced && hasSchema4)
+            isEnforced: judged.isEnforced && judged.record.rules?.schema.accountsForDamage == true)
     }
 
     /// The answers that have changed, collected from all rounds of requests without duplicates.

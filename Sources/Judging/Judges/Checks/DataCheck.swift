@@ -1,4 +1,5 @@
 import Basics
+import DrillManifest
 import Evidence
 import Surveys
 
@@ -11,8 +12,7 @@ enum DataCheck: Check {
         guard let firstSurvey = judged.surveys.first else { return CheckResult() }
         addSurveys(of: judged, to: &verdict)
         // A manifest chooses the version of its rules with `schema`. Before version 3, differences are only warnings.
-        let hasSchema3OrHigher = judged.record.rules?.areEnforced == true
-        guard hasSchema3OrHigher else { return CheckResult() }
+        guard judged.record.rules?.schema.judgesBySurvey == true else { return CheckResult() }
         let usedEntriesOfMayDiffer: [String] = judged.surveys.flatMap(\.all.usedDeclarations)
         // Only the verdict on a change shows this check in its list of checks.
         let listedName = judged.isChange ? "data" : nil

@@ -1,4 +1,5 @@
 import Basics
+import DrillManifest
 import Evidence
 import Surveys
 
@@ -42,7 +43,7 @@ enum ServicesCheck: Check {
     }
 
     private static func isEnforced(in record: CaseRecord) -> Bool {
-        record.change?.isEnforced ?? (record.rules?.accountsForDamage == true)
+        record.change?.schema.judgesChangesBySurvey ?? (record.rules?.schema.accountsForDamage == true)
     }
 
     /// The findings that fail the case, because `mayDiffer` does not name their services.

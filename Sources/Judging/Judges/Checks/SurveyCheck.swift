@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Surveys
 
@@ -55,7 +56,7 @@ struct SurveyCheck {
                 .unproven(.survey, "what was read before \(record.event) cannot be read now: \(unread)"))
         }
         let allSurveys = [survey.before, reading.after] + surveysDuringTheCase
-        if rules.accountsForDamage, let timedOut = timeout(in: allSurveys) { doubts.append(timedOut) }
+        if rules.schema.accountsForDamage, let timedOut = timeout(in: allSurveys) { doubts.append(timedOut) }
         if !counted.unseen.isEmpty { doubts.append(objectionToUnseenItems) }
         return doubts
     }
@@ -154,7 +155,7 @@ struct SurveyCheck {
     /// It is nil if there are none, or if the survey already keeps the case from passing.
     private var warnedItems: [String]? {
         let hasFindings = !counted.differences.isEmpty || !counted.unseen.isEmpty
-        if rules.areEnforced, hasFindings { return nil }
+        if rules.schema.judgesBySurvey, hasFindings { return nil }
         // `all` is judged by the strictest rules. This manifest's rules have raised no objection, so anything that the
         // strictest rules find is only a warning.
         let findingsOfStrictestRules = all.differences + all.unseen
@@ -184,13 +185,13 @@ struct SurveyCheck {
             verdict.warnings = (verdict.warnings ?? []) + words.warnings
         }
         for note in words.notes(unread: unread, isFirstReading: isFirstReading) { verdict.noteOnce(note) }
-        for sentence in counted.advice where rules.areEnforced { verdict.advise(sentence) }
+        for sentence in counted.advice where rules.schema.judgesBySurvey { verdict.advise(sentence) }
     }
 
     /// Returns the `survey` part of the verdict, including what the fault has damaged and whether that is restored.
     private func summaryWithDamage(_ destruction: Destruction?) -> Verdict.Survey {
         var report = summary
-        if rules.areEnforced {
+        if rules.schema.judgesBySurvey {
             // There is one entry for each damaged server, database or folder. Its `state` says whether it is restored.
             let damagedItems = all.accounts.map(Verdict.Survey.Hit.init)
             let descriptionsOfUncheckedItems = all.unseen.map(\.words)
@@ -209,7 +210,7 @@ struct SurveyCheck {
     /// To find the second kind, we must know what the faults of all other cases damage. The value is nil if that is
     /// unknown, if the targets of this case's fault are unknown, or if data is not compared.
     private var destruction: Destruction? {
-        guard rules.areEnforced, record.surveysData else { return nil }
+        guard rules.schema.judgesBySurvey, record.surveysData else { return nil }
         guard let ownTargets = rules.targets, let otherTargets = rules.targetsOfOthers else { return nil }
         return Destruction(
             in: survey.before, history: survey.history, own: ownTargets, others: otherTargets, comparison: all

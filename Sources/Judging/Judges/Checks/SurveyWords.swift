@@ -1,4 +1,5 @@
 import Basics
+import DrillManifest
 import Surveys
 
 /// The notes and warnings that a verdict reports for a comparison of surveys.
@@ -26,7 +27,7 @@ struct SurveyWords {
         var notes = sentence("The survey did not read", unread)
         notes += sentence("These are so large that only counts or sizes were compared", counted.onlyCounted)
         // The remaining notes matter only if a difference can fail the case.
-        guard rules.areEnforced else { return notes }
+        guard rules.schema.judgesBySurvey else { return notes }
         // Restoring empty data proves nothing, so tell the user. It is enough to say that for the first survey.
         if isFirstReading {
             notes += sentence(
@@ -39,7 +40,7 @@ struct SurveyWords {
 
     /// Warnings about problems that do not fail the case, such as lost logs.
     var warnings: [String] {
-        guard rules.areEnforced else {
+        guard rules.schema.judgesBySurvey else {
             return counted.differences.isEmpty ? [] : [warning(of: counted, underSchema: 3)]
         }
         return warningsOnOutdatedEntries + warningsOnNewestSchema + warningsOnHarmlessLosses

@@ -1,4 +1,5 @@
 import Basics
+import DrillManifest
 import Evidence
 import Surveys
 
@@ -43,7 +44,7 @@ struct WorkloadCheck: Check {
     ///
     /// A container that is about to be killed would confuse the later checks.
     static func hasFailed(_ record: CaseRecord) -> Bool {
-        record.change?.isEnforced == true && WorkloadCheck(record)?.failure != nil
+        record.change?.schema.judgesChangesBySurvey == true && WorkloadCheck(record)?.failure != nil
     }
 
     private func isDeclared(_ finding: Finding) -> Bool { !declarations.matching(finding.label).isEmpty }

@@ -1,12 +1,16 @@
+package import DrillManifest
 package import Evidence
 package import Surveys
 
 /// The part of a case's record that exists only for an applied change.
 package struct ChangeRecord: Codable, Sendable {
-    /// Whether the checks of data, backups, login and reboot can fail the change.
-    ///
-    /// If the manifest has `schema: 3` or lower, these checks only warn.
-    package var isEnforced: Bool
+    /// The schema whose rules judge the change. The first three have the same ones.
+    package var schema: ProfileManifest.Version {
+        get { isEnforced ? .four : .three }
+        set { isEnforced = newValue.judgesChangesBySurvey }
+    }
+    /// Kept records store the schema under this key.
+    private var isEnforced: Bool
     /// For each drill, by its name, the paths, databases and machines that its faults damage.
     let drills: [String: Targets]
     /// For each drill that restores a backup of production, by its name, the data that its faults damage.
@@ -58,8 +62,8 @@ package struct ChangeRecord: Codable, Sendable {
         fileCount > 0 && notApplied.count == fileCount && !MissedPlays.areAmong(notApplied)
     }
 
-    package init(isEnforced: Bool, drills: [String: Targets], fileCount: Int) {
-        self.isEnforced = isEnforced
+    package init(schema: ProfileManifest.Version, drills: [String: Targets], fileCount: Int) {
+        isEnforced = schema.judgesChangesBySurvey
         self.drills = drills
         self.fileCount = fileCount
     }

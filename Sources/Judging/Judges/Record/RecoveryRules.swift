@@ -1,16 +1,16 @@
+package import DrillManifest
 package import Surveys
 
 /// The conditions that a recovery must meet in one case, in addition to the health checks and the ledger.
 package struct RecoveryRules: Codable, Sendable {
-    /// Whether a difference between the surveys fails the case; if false, it only causes a warning.
-    ///
-    /// It is true if the manifest has `schema: 3` or higher. The backup and a reboot are then also tested after the
-    /// recovery.
-    package var areEnforced: Bool
-    /// Whether the survey must show that each damaged item is restored, unless ``mayDiffer`` lists the item.
-    ///
-    /// It is true if the manifest has `schema: 4` or higher. Otherwise an unchecked item only causes a warning.
-    package var accountsForDamage = false
+    /// The schema whose rules judge the case. The first two have the same ones.
+    package var schema: ProfileManifest.Version {
+        get { accountsForDamage ? .four : areEnforced ? .three : .two }
+        set {
+            areEnforced = newValue.judgesBySurvey
+            accountsForDamage = newValue.accountsForDamage
+        }
+    }
     /// The names of the manifest's `baseline` commands, whose output must be the same before and after the recovery.
     package var baselines: [String] = []
     /// The machines whose disks the fault destroys.
@@ -29,6 +29,9 @@ package struct RecoveryRules: Codable, Sendable {
     package var targets: Targets?
     /// Like ``targets``, but for the faults of all other cases.
     package var targetsOfOthers: Targets?
+    // Kept records store the schema under these two keys.
+    private var areEnforced = false
+    private var accountsForDamage = false
 
-    package init(areEnforced: Bool) { self.areEnforced = areEnforced }
+    package init(schema: ProfileManifest.Version) { self.schema = schema }
 }

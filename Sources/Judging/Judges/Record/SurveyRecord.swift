@@ -1,3 +1,4 @@
+import DrillManifest
 package import Surveys
 
 /// The surveys of a case, and the quiet runs that it has used.
@@ -282,6 +283,6 @@ extension RecoveryRules {
     ///
     /// With `schema: 4` in the manifest, these are all findings. A lower `schema` has milder rules, and so fewer findings.
     package func counted(of all: SurveyComparison) -> SurveyComparison {
-        accountsForDamage ? all : all.withoutExtras
+        schema.accountsForDamage ? all : all.withoutExtras
     }
 }

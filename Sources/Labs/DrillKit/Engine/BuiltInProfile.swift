@@ -5,7 +5,7 @@ import Operator
 import Runbooks
 
 /// Profile `lab`, whose services and faults are written in Swift, as the engine knows it.
-struct BuiltInProfile: CheckableProfile {
+struct BuiltInProfile: OwnProfile {
     let files: ProfileFolder
     private let source: RunbookFile
     private let checkout: Checkout
@@ -46,7 +46,12 @@ struct BuiltInProfile: CheckableProfile {
     }
 
     func runbook() throws -> Runbook { try source.read() }
-    func checked(cache: Cache?) -> CheckedProfile { .lab }
+    var ownAbilities: ProfileAbilities {
+        var abilities = ProfileAbilities()
+        abilities.checked = { _ in .lab }
+        return abilities
+    }
+
     func manualSteps() throws -> HumanTable { try files.human() }
     func production() throws -> ProdAddresses { try ProdAddresses(profile: folder) }
     func secrets(in folder: String) throws -> [String: String] { try SafeKeeping(folder: folder).secrets() }
@@ -59,7 +64,7 @@ struct BuiltInProfile: CheckableProfile {
             bindings: files.bindings, human: try manualSteps(),
             stepDeadline: try Experiment.named(row.drill).stepDeadline)
         plan.drillSHA256 = try? SourceDigest.of(
-            ["Drills/\(row.drill).swift", "Sources/DrillKit/Experiments/\(row.drill)Cases.swift"],
+            ["Drills/\(row.drill).swift", "Sources/Labs/DrillKit/Experiments/\(row.drill)Cases.swift"],
             in: checkout.path)
         return plan
     }

@@ -1,8 +1,8 @@
 import ContainerProvider
-import DrillComponents
 public import Foundation
 import JobWatching
 public import Machines
+import ManifestRuntime
 import QEMUProvider
 import StrictYAML
 

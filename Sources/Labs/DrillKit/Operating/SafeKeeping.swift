@@ -1,5 +1,5 @@
 import Boundary
-import DrillComponents
+import LabInfrastructure
 
 /// The files of a safe: which secrets are in them, and whether others could read them.
 public struct SafeKeeping: Sendable {

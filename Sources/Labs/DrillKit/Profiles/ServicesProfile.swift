@@ -32,7 +32,7 @@ public struct ServicesProfile: LabProfile {
     ///
     /// These are the plays, the inventory, Ansible's settings, the app, the guard, and the code in `Profiles`.
     public var provisioningInputs: [String: String] {
-        let code = URL(filePath: plan.folder).appending(path: "../../Sources/DrillKit").standardized.path
+        let code = URL(filePath: plan.folder).appending(path: "../../Sources/Labs/DrillKit").standardized.path
         var inputs = isInstalled ? [:] : ["code": "\(code)/Profiles"]
         inputs["guard"] = plan.collections
         for name in SourceDigest.provisioning { inputs[name] = "\(plan.folder)/\(name)" }
@@ -50,7 +50,7 @@ public struct ServicesProfile: LabProfile {
     ///   work of the new code.
     public func provision(_ sandbox: Sandbox, progress: BringUp) async throws {
         let checkout = URL(filePath: plan.folder).appending(path: "../..").standardized.path
-        if let newer = BuildAge.own.newerSource(in: checkout, below: ["Sources/DrillKit/Profiles"]) {
+        if let newer = BuildAge.own.newerSource(in: checkout, below: ["Sources/Labs/DrillKit/Profiles"]) {
             throw DrillError("\(newer) is newer than this program", next: "run `make build`, then try again")
         }
         try await progress.step("install the operator's SSH key on the machines") {

@@ -1,5 +1,5 @@
-import DrillComponents
 public import Machines
+import ManifestRuntime
 
 extension HostReport {
     /// Checks this host for one profile on one provider; it opens a namespace for a moment and changes nothing.

@@ -1,8 +1,10 @@
 import Basics
-package import DrillComponents
 package import DrillEngine
 import Foundation
+import LabComponents
+import LabInfrastructure
 import Machines
+package import ManifestRuntime
 import Runbooks
 import Surveys
 
@@ -37,7 +39,7 @@ package struct BackupJobs {
     /// What they have written that may be a copy, by machines.
     private(set) var newCopies: [String: Set<String>] = [:]
     package private(set) var coverage: DataCoverage
-    private let lab: RunningLab, sandbox: Sandbox, survey: LabSurvey
+    private let lab: LabAccess, sandbox: Sandbox, survey: LabSurvey
 
     private static let notBackups = [
         "/proc", "/sys", "/dev", "/run", "/usr/lib", "/usr/share", "/var/log", "*/containerd", "*/overlay2",
@@ -46,10 +48,11 @@ package struct BackupJobs {
 
     /// Runs each job once, and the backups of the drills.
     package init(
-        in scratch: ScratchLab, of profile: ManifestProfile, stores: [FoundData], byHand: [ScheduledJob] = []
+        in scratch: ScratchSandbox, of profile: ManifestProfile, stores: [FoundData],
+        byHand: [ScheduledJob] = []
     ) async throws {
         let sandbox = scratch.system.sandbox
-        let lab = RunningLab(try profile.testbed(in: sandbox), of: profile)
+        let lab = LabAccess(try profile.testbed(in: sandbox), of: profile)
         let survey = try await scratch.survey()
         for one in stores { _ = try? await lab.run(one.store.prepare, of: one.store) }
         let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey, byHand: byHand)
@@ -68,7 +71,7 @@ package struct BackupJobs {
     ///
     /// - Parameter more: Files besides the data whose reading is noted, by their machines.
     init(
-        running found: [ScheduledJob], in lab: RunningLab, of sandbox: Sandbox, survey: LabSurvey,
+        running found: [ScheduledJob], in lab: LabAccess, of sandbox: Sandbox, survey: LabSurvey,
         stores: [FoundData],
         watching more: [String: Set<String>] = [:], ends: ((_ number: Int, Job?) async -> Bool)?,
         begins: (_ number: Int, ScheduledJob) async -> Void

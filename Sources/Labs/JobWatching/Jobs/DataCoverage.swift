@@ -1,10 +1,11 @@
-package import DrillComponents
 import DrillEngine
 import DrillManifest
 package import Evidence
 import Foundation
+import LabInfrastructure
 import Ledger
 import Machines
+package import ManifestRuntime
 package import Surveys
 
 /// Makes the table of all data from what the jobs of a scratch lab have done, and from verdicts.

@@ -1,5 +1,6 @@
-import DrillComponents
 import EmbeddedPython
+import LabComponents
+import LabInfrastructure
 
 /// How often the tables of one database have been read, as its server counts that.
 struct DatabaseReads {
@@ -10,7 +11,7 @@ struct DatabaseReads {
     private let ofTables: [Substring: Int]
 
     /// Nil if the server does not count its reads.
-    init?(of store: MachineStore, in lab: RunningLab) async {
+    init?(of store: MachineStore, in lab: LabAccess) async {
         guard let printed = try? await lab.run("\(store.readCount); \(store.tableScans)", of: store),
             let count = Int(printed.prefix(while: \.isNumber))
         else { return nil }
@@ -27,7 +28,7 @@ struct DatabaseReads {
     /// Whether some files have a value of each table; an app reads tables too, so a read alone shows no copy.
     ///
     /// It reads each table itself.
-    func isEachTable(in files: [String: Set<String>], of lab: RunningLab) async -> Bool {
+    func isEachTable(in files: [String: Set<String>], of lab: LabAccess) async -> Bool {
         let paths = files.filter { !$1.isEmpty }.mapValues { $0.sorted().joined(separator: "\n") }
         guard !paths.isEmpty, let printed = try? await lab.run(store.tableMarks, of: store) else {
             return false

@@ -1,5 +1,6 @@
-import DrillComponents
 import EmbeddedPython
+import LabComponents
+import LabInfrastructure
 
 /// Sees which of some files are read in a scratch lab.
 package struct FileReads {
@@ -15,11 +16,11 @@ package struct FileReads {
 
     private static let watched = "/run/drill-watched", log = "/run/drill-reads"
 
-    private let lab: RunningLab
+    private let lab: LabAccess
     private let machines: [String]
 
     /// Begins to watch some files, by their machines, and ends an earlier watch there.
-    package init(of files: [String: Set<String>], in lab: RunningLab) async throws {
+    package init(of files: [String: Set<String>], in lab: LabAccess) async throws {
         self.lab = lab
         machines = files.filter { !$1.isEmpty }.map(\.key)
         let program = Python.Components.watch_reads

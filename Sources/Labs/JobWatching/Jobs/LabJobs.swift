@@ -1,8 +1,10 @@
 import Basics
-package import DrillComponents
 package import DrillEngine
 import DrillManifest
+import LabComponents
+import LabInfrastructure
 package import Machines
+package import ManifestRuntime
 package import Surveys
 
 /// Sees what the scheduled jobs of a manifest's lab save, in the same way as for the table of all data.
@@ -18,7 +20,7 @@ package struct LabJobs: ScheduledJobs {
         except: Set<String>,
         afterEach: (@Sendable (EndedJob) async -> Bool)?, say: @Sendable (String) -> Void
     ) async throws -> SavedData {
-        let lab = RunningLab(try profile.testbed(in: sandbox), of: profile)
+        let lab = LabAccess(try profile.testbed(in: sandbox), of: profile)
         let found = try await ScheduledJob.scheduled(in: lab, survey: survey).filter {
             !except.contains($0.id)
         }
@@ -73,7 +75,7 @@ package struct LabJobs: ScheduledJobs {
     }
 
     /// A store in each database of a server, whose count of reads shows a dump.
-    private func countedStores(in lab: RunningLab, survey: LabSurvey) async throws -> [FoundData] {
+    private func countedStores(in lab: LabAccess, survey: LabSurvey) async throws -> [FoundData] {
         let hasPods = survey.items(.database).contains { $0.about["where"]?.hasPrefix("in pod") == true }
         let pods = hasPods ? (try? await ClusterObjects.read("pods", in: lab).pods) ?? [] : []
         let stores = StoreSearch(survey: survey, machines: lab.machines, pods: pods).candidates.filter(

@@ -1,7 +1,8 @@
 import Basics
-import DrillComponents
 import DrillEngine
 import Foundation
+import LabComponents
+import ManifestRuntime
 package import Runbooks
 import StrictYAML
 import Surveys
@@ -52,7 +53,7 @@ package struct ScheduledJob {
     ///
     /// - Parameter byHand: Backups that nothing schedules; they come first, so that a job's copy replaces theirs.
     static func all(
-        in lab: RunningLab, of profile: ManifestProfile, survey: LabSurvey, byHand: [ScheduledJob]
+        in lab: LabAccess, of profile: ManifestProfile, survey: LabSurvey, byHand: [ScheduledJob]
     ) async throws
         -> [ScheduledJob]
     {
@@ -70,7 +71,7 @@ package struct ScheduledJob {
     }
 
     /// Those that something schedules, in the order of a night.
-    static func scheduled(in lab: RunningLab, survey: LabSurvey) async throws -> [ScheduledJob] {
+    static func scheduled(in lab: LabAccess, survey: LabSurvey) async throws -> [ScheduledJob] {
         func jobs(_ lines: [String]?, on machine: String?) throws -> [ScheduledJob] {
             try (lines ?? []).map {
                 try ScheduledJob(JSONDecoder().decode(Listed.self, from: Data($0.utf8)), on: machine)

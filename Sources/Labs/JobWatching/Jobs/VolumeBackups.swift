@@ -1,4 +1,3 @@
-import DrillComponents
 import Surveys
 
 /// The backups that Longhorn has completed, as its own objects say.
@@ -23,7 +22,7 @@ struct VolumeBackups {
     }
 
     /// Asks the cluster, but only if the survey has found a volume of Longhorn.
-    init(in lab: RunningLab, surveyedAs survey: LabSurvey) async throws {
+    init(in lab: LabAccess, surveyedAs survey: LabSurvey) async throws {
         self.init(
             lines: survey.longhornVolumes.isEmpty ? [] : try await lab.lines(of: LabCommand(Self.listing)))
     }

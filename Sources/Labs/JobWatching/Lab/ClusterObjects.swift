@@ -19,7 +19,7 @@ package struct ClusterObjects: Decodable {
         """#
 
     /// Reads some kinds of objects, such as `pods,ingresses`.
-    package static func read(_ kinds: String, in lab: RunningLab) async throws -> ClusterObjects {
+    package static func read(_ kinds: String, in lab: LabAccess) async throws -> ClusterObjects {
         let list = LabCommand("kubectl get \(kinds) --all-namespaces --output=json | \(filter)")
         return try await JSONDecoder().decode(ClusterObjects.self, from: Data(lab.output(of: list).utf8))
     }

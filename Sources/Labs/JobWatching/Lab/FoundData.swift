@@ -1,4 +1,4 @@
-package import DrillComponents
+package import LabComponents
 import Runbooks
 import StrictYAML
 package import Surveys

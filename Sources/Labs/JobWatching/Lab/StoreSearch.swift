@@ -1,6 +1,7 @@
 import Basics
-import DrillComponents
 import DrillEngine
+import LabComponents
+import LabInfrastructure
 import Runbooks
 package import Surveys
 
@@ -26,7 +27,7 @@ package struct StoreSearch {
     }
 
     /// Returns the stores that work, and a sentence for each piece of data that has none.
-    package func tryAll(in lab: RunningLab) async throws -> (data: [FoundData], gaps: [String]) {
+    package func tryAll(in lab: LabAccess) async throws -> (data: [FoundData], gaps: [String]) {
         var data: [FoundData] = []
         var gaps = survey.unread.map { "\($0) could not be read" }
         gaps += databases.filter { !machines.contains($0.place) && home(of: $0) == nil }.map {

@@ -6,7 +6,7 @@ import StrictYAML
 ///
 /// A dead controller leaves its last status standing, so the probe asks for a refresh and waits until that is done. A
 /// refresh only has Argo CD compare now what it would compare within minutes. It would help a section, so there is none during one.
-struct ApplicationsHealthy: RepeatableProbe, Component {
+struct ApplicationsHealthy: Probe, Component {
     static let keys = ["namespace", "applications", "except"]
 
     struct Application: Decodable, Sendable {

@@ -7,8 +7,9 @@ import StrictYAML
 /// `disk.fill`: one file takes all the room that is left on the file system of a folder.
 ///
 /// A container's file system is the host's, so there the folder first moves to a small disk of its own.
-struct DiskFill: ArrangingAction, Component {
+struct DiskFill: Action, Component {
     static let keys = MachineFolder.keys + ["file"]
+    let arrangesLab = true
 
     /// The room on a small disk before the fault, and so after the file is deleted.
     private static let roomMB = 128
@@ -41,7 +42,9 @@ struct DiskFill: ArrangingAction, Component {
     }
 
     func arrange(in testbed: Testbed) async throws -> Bool {
-        guard let machine = try testbed.sandbox.machine(target) as? any DisklessMachine else { return false }
+        guard let machine = try testbed.sandbox.machine(target) as? any SharedKernelMachine else {
+            return false
+        }
         let used = try await number(["du", "--summarize", "--block-size=1M"], in: testbed)
         guard used + Self.roomMB <= machine.spec.memoryMB / 2 else {
             throw DrillError(
@@ -58,7 +61,7 @@ struct DiskFill: ArrangingAction, Component {
     }
 
     func perform(in testbed: Testbed) async throws {
-        if try testbed.sandbox.machine(target) is any DisklessMachine {
+        if try testbed.sandbox.machine(target) is any SharedKernelMachine {
             let source = try await testbed.output(of: ["df", "--output=source", folder.path], on: target)
             guard source.hasSuffix("\nsmall-disk\n") else {
                 throw DrillError(

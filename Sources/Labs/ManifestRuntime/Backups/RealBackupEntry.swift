@@ -9,7 +9,7 @@ import StrictYAML
 import Synchronization
 
 /// One file or folder under a case's `realBackups`.
-struct RealBackupEntry: Sendable {
+package struct RealBackupEntry: Sendable {
     /// Its name in `/backups`.
     let name: String
     let pattern: String

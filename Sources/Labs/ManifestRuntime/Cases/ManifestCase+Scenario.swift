@@ -11,19 +11,18 @@ extension ManifestCase {
     func complete(_ scenario: inout Scenario, in system: ManifestSystem) {
         let profile = system.profile
         let testbed = system.testbed
-        var rules = RecoveryRules(areEnforced: profile.manifest.version.judgesBySurvey)
+        var rules = RecoveryRules(schema: profile.manifest.version)
         rules.mayDiffer = entry.mayDiffer
         rules.discards = entry.discards
         rules.lagging = backup.isEmpty ? entry.allowedLoss : []
         rules.skipRestart = declared.skipRestart
-        rules.accountsForDamage = profile.manifest.version.accountsForDamage
         rules.baselines = profile.baseline.commands.map(\.name)
         rules.targets = targets
         rules.destroyed = targets.machines
         rules.targetsOfOthers = Targets(
             joining: profile.cases.filter { $0.declared != declared }.map(\.targets))
         scenario.rules = rules
-        let arranging = (prepare + inject).compactMap { $0 as? any ArrangingAction }
+        let arranging = (prepare + inject).filter(\.arrangesLab)
         if !arranging.isEmpty {
             scenario.arrange = {
                 var hasBooted = false

@@ -1,20 +1,20 @@
-import DrillEngine
+package import DrillEngine
 import DrillManifest
 import LabComponents
 import Machines
 import StrictYAML
 
 /// A case of a manifest, with its actions and probes decoded.
-struct ManifestCase: Sendable {
+package struct ManifestCase: Sendable {
     let entry: ProfileManifest.CaseEntry
     let backup: [any Action]
     let prepare: [any Action]
     let inject: [any Action]
     let confirm: [ConfirmProbe]
     let expect: HealthCheck
-    let realBackups: [RealBackupEntry]
+    package let realBackups: [RealBackupEntry]
     /// The case as the engine lists it.
-    let declared: DrillCase
+    package let declared: DrillCase
 
     /// Whether its allowed loss comes from a backup's age, and not from a replica's lag.
     var losesWritesSinceBackup: Bool {

@@ -49,7 +49,7 @@ extension ManifestProfile {
     }
 
     /// The names of the systemd units that run those programs.
-    var unitsOfTheBase: [String] {
+    package var unitsOfTheBase: [String] {
         guard manifest.base != nil else { return [] }
         let folder = "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/build/files/etc/systemd/system"
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
@@ -64,7 +64,7 @@ extension ManifestProfile {
 
 extension ManifestCase {
     /// What its fault names.
-    var targets: Targets {
+    package var targets: Targets {
         var found = Targets()
         for (action, node) in zip(inject, entry.inject) {
             func values(_ key: String) -> [String] {

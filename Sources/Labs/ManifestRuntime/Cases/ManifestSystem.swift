@@ -1,10 +1,10 @@
 import Boundary
-import DrillEngine
+package import DrillEngine
 import DrillManifest
 import Evidence
 import LabComponents
 import LabInfrastructure
-import Machines
+package import Machines
 import Operator
 import Runbooks
 import Surveys
@@ -207,5 +207,12 @@ extension String {
     /// PostgreSQL logs a statement that fails, also one that sets a leased password.
     fileprivate var withoutLoggedPasswords: String {
         replacing(/(?i)(password +)'[^']*'/) { "\($0.1)[redacted:password]" }
+    }
+}
+
+extension ManifestProfile {
+    /// The lab of a base, with the probes of this profile.
+    package func system(in sandbox: Sandbox, changedFrom base: Self) throws -> any SurveyedSystem {
+        ManifestSystem(profile: self, testbed: try testbed(in: sandbox), base: base)
     }
 }

@@ -1,9 +1,9 @@
-import DrillEngine
-import LabComponents
-import StrictYAML
+package import DrillEngine
+package import LabComponents
+package import StrictYAML
 
 /// A fidelity gate that a manifest names under `gates`.
-protocol GateComponent: Sendable {
+package protocol GateComponent: Sendable {
     /// What holds if it passes.
     static var summary: String { get }
     /// Whether it also runs in a lab that is not as `parity.yml` declares.
@@ -20,9 +20,9 @@ protocol GateComponent: Sendable {
 }
 
 extension GateComponent {
-    static var judgesDrift: Bool { false }
-    var plannedOnly: [String] { [] }
-    var changingSection: String? { nil }
+    package static var judgesDrift: Bool { false }
+    package var plannedOnly: [String] { [] }
+    package var changingSection: String? { nil }
 }
 
 extension Components {

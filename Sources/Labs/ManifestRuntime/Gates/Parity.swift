@@ -1,18 +1,18 @@
 package import DrillEngine
 import DrillManifest
 import Evidence
-import LabComponents
+package import LabComponents
 import Machines
-import StrictYAML
+package import StrictYAML
 
 /// The gate `Parity`: what runs in the lab is what `parity.yml` declares, and so is each difference from prod's facts.
 package struct Parity: GateComponent {
-    static let summary = "the lab is as parity.yml declares"
-    static let judgesDrift = true
+    package static let summary = "the lab is as parity.yml declares"
+    package static let judgesDrift = true
 
     private let prod: ProdFacts?
 
-    init(_ node: YAMLNode, _ components: Components) throws {
+    package init(_ node: YAMLNode, _ components: Components) throws {
         prod = try node.mapping(keys: ["prod"])["prod"].map { node in
             let path = try components.files.path(node)
             return try ProdFacts(contentsOf: "\(components.files.folder)/\(path)", name: path)
@@ -30,7 +30,7 @@ package struct Parity: GateComponent {
         }
     }
 
-    func check(_ run: CheckRun, of profile: ManifestProfile, in testbed: Testbed) async throws {
+    package func check(_ run: CheckRun, of profile: ManifestProfile, in testbed: Testbed) async throws {
         try await check(run, folder: profile.folder)
     }
 

@@ -1,22 +1,24 @@
 import Boundary
-import DrillEngine
+package import DNSRules
+package import DrillEngine
 import DrillManifest
 import Evidence
-import LabComponents
+package import LabComponents
 import LabTools
 import Machines
-import StrictYAML
+package import StrictYAML
 
 /// The fidelity gate `Plan`: each root module is planned in the sandbox, and its plan is held against the rules.
-struct PlanGate: GateComponent {
-    static let summary = "no plan removes what is protected, or changes DNS outside the throwaway zone"
+package struct PlanGate: GateComponent {
+    package static let summary =
+        "no plan removes what is protected, or changes DNS outside the throwaway zone"
 
-    let roots: [TofuRoot]
+    package let roots: [TofuRoot]
     let rules: PlanRules
 
     private static let keys = PlanRules.keys + ["roots"]
 
-    init(_ node: YAMLNode, _ components: Components) throws {
+    package init(_ node: YAMLNode, _ components: Components) throws {
         let files = components.files
         var keys = try node.mapping(keys: Self.keys + ["from"])
         // In a file of their own, the rules can be reserved for a person's decision.
@@ -31,14 +33,16 @@ struct PlanGate: GateComponent {
     }
 
     /// The folders that nothing applies, relative to the profile's files.
-    var plannedOnly: [String] { roots.filter { $0.isPlannedOnly && $0.path != "." }.map(\.path) }
+    package var plannedOnly: [String] { roots.filter { $0.isPlannedOnly && $0.path != "." }.map(\.path) }
 
-    func check(_ run: CheckRun, of profile: ManifestProfile, in testbed: Testbed) async throws {
+    package func check(_ run: CheckRun, of profile: ManifestProfile, in testbed: Testbed) async throws {
         try await check(roots, in: run, of: profile, on: testbed)
     }
 
     /// Plans and judges some of its roots.
-    func check(_ chosen: [TofuRoot], in run: CheckRun, of profile: ManifestProfile, on testbed: Testbed)
+    package func check(
+        _ chosen: [TofuRoot], in run: CheckRun, of profile: ManifestProfile, on testbed: Testbed
+    )
         async throws
     {
         var rules = rules(under: profile.manifest.version)

@@ -1,4 +1,5 @@
 import Boundary
+import DNSRules
 import DrillEngine
 import DrillManifest
 import Foundation
@@ -6,7 +7,7 @@ import Machines
 import StrictYAML
 
 /// A root module of OpenTofu, with the state that it is planned against in a sandbox.
-struct TofuRoot: Sendable {
+package struct TofuRoot: Sendable {
     /// The code has an error, or a provider refuses it.
     struct NoPlan: Error {
         let reason: String
@@ -15,11 +16,11 @@ struct TofuRoot: Sendable {
     /// Its folder, relative to the profile's files.
     let path: String
     /// A path in the sandbox, or one of the profile's files if it is only planned.
-    let state: String
+    package let state: String
     /// Whether nothing applies it, so that there is nothing to refresh its state from.
-    let isPlannedOnly: Bool
+    package let isPlannedOnly: Bool
     /// Whether a command gives one of its variables, which may need the lab or its secrets.
-    let runsCommands: Bool
+    package let runsCommands: Bool
     /// For each variable its name, `text` or `run`, and the text or the command.
     private let environment: [String]
 

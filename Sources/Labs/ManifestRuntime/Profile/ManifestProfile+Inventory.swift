@@ -33,7 +33,7 @@ extension ManifestProfile {
     }
 
     /// Those of some files, deleted ones too, from which its inventories are made.
-    func inventoryFiles(among files: [String]) -> [String] {
+    package func inventoryFiles(among files: [String]) -> [String] {
         guard let source = inventorySource, let tree = manifest.files.tree, !inventoryCopies.isEmpty else {
             return []
         }

@@ -4,7 +4,7 @@ import LabInfrastructure
 package import Machines
 package import Runbooks
 
-extension ManifestProfile: CheckableProfile {
+extension ManifestProfile {
     /// Its hosts, its variables and, if a checkpoint is in the cache, its programs; nothing is built or fetched.
     package func checked(cache: Cache?) -> CheckedProfile {
         var profile = CheckedProfile()

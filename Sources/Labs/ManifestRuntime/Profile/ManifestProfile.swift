@@ -2,7 +2,7 @@ package import Boundary
 package import DrillEngine
 package import DrillManifest
 import Foundation
-import LabComponents
+package import LabComponents
 package import LabInfrastructure
 import LabTools
 import Ledger
@@ -12,7 +12,7 @@ package import Runbooks
 import StrictYAML
 
 /// A profile that is all data: a folder with a `profile.yml`.
-package struct ManifestProfile: DownloadingProfile {
+package struct ManifestProfile: OwnProfile {
     /// Its name in RECOVERY_MAP.md and in verdicts.
     package let name: String
     /// Its manifest.
@@ -20,7 +20,7 @@ package struct ManifestProfile: DownloadingProfile {
     /// Its files, with the clones that it seeds.
     package let profileFiles: ProfileFiles
     private let source: RunbookFile
-    let operatorSide: OperatorSide
+    package let operatorSide: OperatorSide
     let networks: [String]
     /// The capabilities that its plays need, and so all its cases.
     let needs: Set<Capability>
@@ -29,21 +29,21 @@ package struct ManifestProfile: DownloadingProfile {
     let provisioners: [any Provisioner]
     let afterDeployment: [ShellCommand]
     let afterBoot: [any Action]
-    private(set) var health: HealthCheck
+    package private(set) var health: HealthCheck
     /// The command that prints what explains a failure.
     let logs: ShellCommand?
     let baseline: ManifestBaseline
     let stores: [StoreClientPlan]
     let oneLineStores: [MachineStore]
-    let cases: [ManifestCase]
-    let gateComponents: [String: any GateComponent]
-    let changes: [ManifestChange]
+    package let cases: [ManifestCase]
+    package let gateComponents: [String: any GateComponent]
+    package let changes: [ManifestChange]
     /// What deploys it on the built-in base; nil if it builds its own lab.
     package let gitOps: GitOps?
     /// Whether a change is applied to its lab, so that its surveys read more.
-    var isBaseOfChange = false
+    package var isBaseOfChange = false
     /// For such a base, the profile's folder in the user's own clone, whose settings name the real backups.
-    var folderInClone: String?
+    package var folderInClone: String?
 
     /// Decodes everything that a manifest names, so that a mistake shows before anything starts.
     ///
@@ -111,7 +111,7 @@ package struct ManifestProfile: DownloadingProfile {
     /// What stands beside that runbook.
     package var runbookSettings: RunbookSettings { source.settings }
 
-    var playbooks: [AnsiblePlaybook] { provisioners.compactMap { $0 as? AnsiblePlaybook } }
+    package var playbooks: [AnsiblePlaybook] { provisioners.compactMap { $0 as? AnsiblePlaybook } }
 
     /// The inventories of its plays, relative to its files.
     package var inventories: [String] {
@@ -155,7 +155,7 @@ package struct ManifestProfile: DownloadingProfile {
     package var hostsDuringDrills: [String] { manifest.downloads?.duringDrills.map(\.host) ?? [] }
     package var folder: String { manifest.folder }
     /// Its machines, with their addresses.
-    package var plan: LabPlan { ManifestLab(self).plan }
+    package var plan: LabPlan { ManifestProvisioning(self).plan }
     package var defaultProvider: String { needs.isEmpty ? manifest.provider : "qemu" }
 
     package var drills: [DrillDefinition] {
@@ -175,12 +175,7 @@ package struct ManifestProfile: DownloadingProfile {
                 var made = FidelityGate(
                     name: entry.key, summary: type(of: gate).summary, judgesDrift: type(of: gate).judgesDrift
                 ) { try await gate.check($0, of: self, in: testbed(in: $0.system.sandbox)) }
-                if let title = gate.changingSection {
-                    made.change = { environment in
-                        let change = ProfileChange(following: title, in: self, environment: environment)
-                        return (change, change.before)
-                    }
-                }
+                made.changingSection = gate.changingSection
                 return made
             }
         }
@@ -250,11 +245,12 @@ package struct ManifestProfile: DownloadingProfile {
     }
 
     private func lab(with snapshot: CacheEntry?, progress: BringUp) -> any LabProfile {
-        guard let gitOps else { return ManifestLab(self, snapshot: snapshot) }
+        guard let gitOps else { return ManifestProvisioning(self, snapshot: snapshot) }
         var base = self
         base.health = HealthCheck(probes: Array(health.probes.prefix { $0.name != GitOps.probe }))
-        return GitOpsLab(
-            base: ManifestLab(base, snapshot: snapshot), profile: self, gitOps: gitOps, progress: progress)
+        return GitOpsProvisioning(
+            base: ManifestProvisioning(base, snapshot: snapshot), profile: self, gitOps: gitOps,
+            progress: progress)
     }
 
     /// Throws for the first TODO among the keys that only drills need, or among the others.

@@ -9,16 +9,16 @@ import Runbooks
 /// What decides whether a profile must be provisioned again: everything that its plays could read.
 ///
 /// `LabFiles` says which of the profile's files those are. The others are ``hidden`` from plays.
-struct ProvisioningInputs {
+package struct ProvisioningInputs {
     /// Files and folders of this host, by name.
-    private(set) var paths: [String: String]
+    package private(set) var paths: [String: String]
     /// What their contents do not say: the manifest's keys, links, and which files are executable.
-    private(set) var settings: String
+    package private(set) var settings: String
     /// The profile's files, whether they are left out or not.
-    let all: [String]
+    package let all: [String]
     private let rebuilding: LabFiles.Rebuilding
 
-    init(of profile: ManifestProfile) {
+    package init(of profile: ManifestProfile) {
         let manifest = profile.manifest
         paths = ["guard": profile.operatorSide.collections]
         settings = manifest.provisioningKeys
@@ -46,7 +46,7 @@ struct ProvisioningInputs {
     var hidden: [String] { all.filter { !includes($0) }.sorted() }
 
     /// Whether provisioning could read a file, whose path is relative to the profile's files.
-    func includes(_ path: String) -> Bool { rebuilding.includes(path) }
+    package func includes(_ path: String) -> Bool { rebuilding.includes(path) }
 
     /// What some files of a profile are to its lab.
     static func labFiles(_ paths: [String], of profile: ManifestProfile) -> LabFiles {

@@ -79,7 +79,7 @@ extension ManifestProfile {
         return inputs.all.filter(inputs.includes) + filesOfClones
     }
 
-    var filesOfClones: [String] {
+    package var filesOfClones: [String] {
         profileFiles.clones.flatMap { clone in clone.tree.paths.map { "\(clone.seed.place)/\($0)" } }
     }
 

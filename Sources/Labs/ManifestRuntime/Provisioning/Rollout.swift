@@ -1,6 +1,6 @@
 import Boundary
 package import DrillEngine
-import DrillManifest
+package import DrillManifest
 import Evidence
 import LabComponents
 import LabInfrastructure
@@ -8,8 +8,8 @@ package import Machines
 import StrictYAML
 
 /// An entry of a manifest's `changes`, with its steps decoded.
-struct ManifestChange: Sendable {
-    let entry: ProfileManifest.ChangeEntry
+package struct ManifestChange: Sendable {
+    package let entry: ProfileManifest.ChangeEntry
     let steps: [any Provisioner]
     let logs: ShellCommand?
 
@@ -82,14 +82,16 @@ package struct Rollout: Sendable {
     /// What is done, in order.
     package var names: [String] { stages.map(\.name) }
     /// The edited files that production takes.
-    var appliedFiles: [String] { stages.flatMap(\.files) }
+    package var appliedFiles: [String] { stages.flatMap(\.files) }
     /// Whether nothing needs to be done.
     package var isEmpty: Bool { stages.isEmpty }
     /// How long a store may go without acknowledging a write meanwhile.
-    var allowedOutage: Duration { stages.map(\.outage).max() ?? ProfileManifest.ChangeEntry.usualOutage }
+    package var allowedOutage: Duration {
+        stages.map(\.outage).max() ?? ProfileManifest.ChangeEntry.usualOutage
+    }
 
     /// Gives the operator's side the files as they are now, and returns where commands see them.
-    func deliver(to sandbox: Sandbox) async throws -> Testbed {
+    package func deliver(to sandbox: Sandbox) async throws -> Testbed {
         let testbed = try profile.testbed(in: sandbox)
         if profile.manifest.files.tree != nil {
             try await profile.update(files, in: testbed)

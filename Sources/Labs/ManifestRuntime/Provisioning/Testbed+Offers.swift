@@ -1,10 +1,10 @@
 import Boundary
 import DrillEngine
-import Machines
+package import Machines
 
 extension Testbed {
     /// Replaces the packages that apt finds on each running machine by those in a folder of the host.
-    func deliverOffers(from folder: String, progress: BringUp) async throws {
+    package func deliverOffers(from folder: String, progress: BringUp) async throws {
         let testbed = with { $0.mounts.append(Mount(source: folder, target: "/offers")) }
         let script = #"""
             tar -C /offers -c . | ssh "$0" "sudo sh -ec 'mkdir -p $1; rm -f $1/*; tar -C $1 -x --no-same-owner

@@ -1,5 +1,5 @@
 import DrillEngine
-import DrillManifest
+package import DrillManifest
 import Foundation
 import LabInfrastructure
 import Machines
@@ -7,7 +7,7 @@ import Questions
 import StrictYAML
 import Surveys
 
-extension ManifestSystem: QuestionedSystem {
+extension ManifestSystem {
     func chooseQuestions(by survey: LabSurvey) async throws -> (questions: Questionnaire, answers: Answers) {
         var request = commonRequest
         request.files = try ServiceFile.all(in: survey, besides: InstalledFiles(in: sandbox).atBuild())
@@ -88,7 +88,7 @@ extension ProfileManifest {
     /// The names of the probes that ask for a page or a port.
     ///
     /// A new or edited probe is left out, since it may fail until the change is applied.
-    func clientProbes(sharedWith base: ProfileManifest) -> Set<String> {
+    package func clientProbes(sharedWith base: ProfileManifest) -> Set<String> {
         let unchanged = Set(base.probes.map(\.value.canonicalText))
         let own = probes.filter { probe in
             unchanged.contains(probe.value.canonicalText)

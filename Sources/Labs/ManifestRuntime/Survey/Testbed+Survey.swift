@@ -150,7 +150,7 @@ extension ProfileManifest {
     }
 }
 
-extension ManifestProfile: SurveyedProfile {
+extension ManifestProfile {
     /// The host names that its probes ask by HTTPS, by their ports.
     fileprivate var sites: [String: [String]] {
         let text = manifest.probes.flatMap(\.value.leaves).compactMap { try? $0.string() }.joined(
@@ -159,8 +159,6 @@ extension ManifestProfile: SurveyedProfile {
             String($0.2 ?? "443")
         }.mapValues { $0.map { String($0.1) }.distinct }
     }
-
-    package var judgesBySurvey: Bool { manifest.version.judgesBySurvey }
 
     package func addSurveyInputs(to key: inout CacheKey, withBackupOf one: DrillCase?) throws {
         let keys = try manifest.document.anyMapping()

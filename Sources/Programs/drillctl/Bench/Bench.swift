@@ -1,9 +1,10 @@
 import ArgumentParser
-import DrillComponents
 import DrillKit
 import Evidence
 import Foundation
+import LabInfrastructure
 import Machines
+import ManifestRuntime
 
 /// Measures restores, cases and changes, in one run.
 struct Bench: AsyncParsableCommand {

@@ -1,9 +1,9 @@
-import DrillComponents
 import DrillKit
 import Evidence
 import Foundation
-import LiveLab
 import Machines
+import ManifestRuntime
+import Watch
 
 /// Measures what an operator waits for after an edit: the line of `drillctl watch`, and the verdict of `drillctl apply`.
 ///

@@ -1,10 +1,11 @@
 import Boundary
-import DrillComponents
 import DrillKit
 import Evidence
 import Foundation
-import LiveLab
+import LabInfrastructure
 import Machines
+import ManifestRuntime
+import Watch
 
 /// Measures the loop of a GitOps project: a restore, and good and bad saves of a ConfigMap in a copy of its root.
 struct GitOpsBench {

@@ -1,7 +1,8 @@
-import DrillComponents
+import Apply
 import DrillKit
 import Foundation
 import Machines
+import ManifestRuntime
 
 /// Builds the lab with a change in the background, so that it is in the cache when the next change needs it as its base.
 ///

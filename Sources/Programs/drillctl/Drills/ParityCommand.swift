@@ -1,9 +1,9 @@
 import ArgumentParser
-import DrillComponents
 import DrillKit
 import DrillRunner
 import Evidence
 import Foundation
+import ManifestRuntime
 
 /// Runs the gate `Parity`, with prod's facts if the operator has them.
 struct ParityCommand: AsyncParsableCommand {

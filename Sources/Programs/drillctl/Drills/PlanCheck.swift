@@ -1,8 +1,9 @@
 import ArgumentParser
-import DrillComponents
+import DNSRules
 import DrillKit
 import Evidence
 import Foundation
+import ManifestRuntime
 
 /// Holds a given plan of OpenTofu against the rules of the gate `Plan`, without a sandbox.
 struct PlanCheck: ParsableCommand {

@@ -11,7 +11,7 @@ struct SwitchPrompt: Sendable {
     var wishes: String {
         let machines = system.sandbox.plan.machines.map(\.name).joined(separator: ", ")
         // Only a lab that is written in Swift has an off-site box.
-        let offsite = system is any ProbedSystem ? "" : "`disk out`, `disk back`, `tell box`, "
+        let offsite = system.surveyed != nil ? "" : "`disk out`, `disk back`, `tell box`, "
         return
             "`on`, `off`, `plug` or `new` with a machine (\(machines)), \(offsite)`status`, `done` or `give up`"
     }

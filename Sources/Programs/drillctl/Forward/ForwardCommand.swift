@@ -1,9 +1,9 @@
 import ArgumentParser
 import Boundary
-import DrillComponents
 import DrillKit
+import Forward
 import Foundation
-import LiveLab
+import LabInfrastructure
 import Machines
 
 #if canImport(System)
@@ -42,7 +42,7 @@ struct ForwardCommand: AsyncParsableCommand {
     func run() async throws {
         let runs = try RunFolders.open()
         let (entry, way) = try SandboxRoll(runs: runs).enter(choice.sandbox)
-        let lab = ForwardedLab(entry, in: runs)
+        let lab = ForwardedSandbox(entry, in: runs)
         let targets = try (targets.isEmpty ? lab.listedTargets() : targets).map(ForwardTarget.init(parsing:))
         for target in targets { _ = try target.address(among: way.machines) }
         // Ports that were asked for come first, so that no other target happens to take one.
@@ -72,7 +72,9 @@ struct ForwardCommand: AsyncParsableCommand {
         tell("the lab is gone, so its ports are closed")
     }
 
-    private static func serve(_ target: ForwardTarget, of lab: ForwardedLab, on listener: LoopbackListener)
+    private static func serve(
+        _ target: ForwardTarget, of lab: ForwardedSandbox, on listener: LoopbackListener
+    )
         async throws
     {
         try await withThrowingDiscardingTaskGroup { group in

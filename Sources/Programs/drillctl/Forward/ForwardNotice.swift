@@ -1,4 +1,4 @@
-import LiveLab
+import Forward
 
 /// What `drillctl forward` prints: where each target is offered, and what a browser needs for it.
 struct ForwardNotice {

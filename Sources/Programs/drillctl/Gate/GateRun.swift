@@ -1,10 +1,11 @@
-import DrillComponents
+import Apply
 import DrillKit
 import DrillRunner
 import Evidence
 import Foundation
 import Gate
 import Machines
+import ManifestRuntime
 import Runbooks
 
 /// What `gate --run` has `apply`, `mutate` and `run` do, in their order.

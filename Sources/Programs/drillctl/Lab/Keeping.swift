@@ -1,16 +1,16 @@
 import Boundary
 import ContainerProvider
-import DrillComponents
 import DrillKit
 import Foundation
 import Machines
+import ManifestRuntime
 
 /// A request to resume a failed build, with the name of the provider that is wanted.
 typealias ResumeRequest = LabRequest<String, SupervisorReport>
 
 /// A supervisor's work after a bring-up has failed: it keeps the machines, and goes on with them when `up` asks.
 struct Keeping {
-    private let lab: UnfinishedLab
+    private let lab: FailedBuild
     private let environment: DrillEnvironment
     private var sandbox: Sandbox { lab.sandbox }
 
@@ -23,11 +23,11 @@ struct Keeping {
     }
 
     /// Opens the machines to visitors, and shows them as held.
-    init(_ lab: UnfinishedLab, of environment: DrillEnvironment) throws {
+    init(_ lab: FailedBuild, of environment: DrillEnvironment) throws {
         self.lab = lab
         self.environment = environment
         try WayIn.leave(to: environment.profile.system(in: sandbox))
-        try KeptLab(of: environment.profile).leave(in: sandbox)
+        try FailedBuildMark(of: environment.profile).leave(in: sandbox)
         try HostFiles.write("", to: holdFile)
     }
 

@@ -1,8 +1,8 @@
 import ArgumentParser
 import DrillKit
 import Evidence
-import LiveLab
 import Machines
+import Watch
 
 /// Puts the lab that `up` or `watch` started back to its checkpoint.
 struct Restore: AsyncParsableCommand {

@@ -1,10 +1,10 @@
 import ArgumentParser
 import Boundary
-import DrillComponents
 import DrillKit
 import Evidence
 import Foundation
 import Machines
+import ManifestRuntime
 
 /// The hidden command that `up` starts as a supervisor: it owns one sandbox until it is told to end.
 struct Supervise: AsyncParsableCommand {
@@ -48,7 +48,7 @@ struct Supervise: AsyncParsableCommand {
         } catch let failure {
             guard let kept = keeper?.kept else { throw failure }
             return try await kept.sandbox.closing { _ in
-                guard let lab = UnfinishedLab(kept) else { throw failure }
+                guard let lab = FailedBuild(kept) else { throw failure }
                 let keeping = try Keeping(lab, of: environment)
                 report(keeping.report(of: failure))
                 leaveCaller()

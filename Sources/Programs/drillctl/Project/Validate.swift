@@ -1,12 +1,12 @@
 import ArgumentParser
 import Boundary
-import DrillComponents
 import DrillKit
 import DrillRunner
 import Evidence
 import Foundation
 import Gate
 import Machines
+import ManifestRuntime
 import ProjectSetup
 import Runbooks
 import StrictYAML

@@ -1,7 +1,7 @@
 import ArgumentParser
-import DrillComponents
 import DrillKit
 import Foundation
+import ManifestRuntime
 import Runbooks
 
 /// Commands about RECOVERY_MAP.md.

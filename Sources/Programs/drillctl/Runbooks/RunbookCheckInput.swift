@@ -1,8 +1,8 @@
 import Boundary
-import DrillComponents
 import DrillKit
 import Foundation
 import Machines
+import ManifestRuntime
 import Operator
 import Runbooks
 import StrictYAML

@@ -5,7 +5,7 @@ enum Bubblewrap {
     static let unshare = "/usr/bin/unshare"
     static let setpriv = "/usr/bin/setpriv"
     /// Starts a command that can neither use the kernel's keyrings or AF_VSOCK, nor type into its terminal
-    /// (`Sources/keyless`).
+    /// (`Sources/Sandbox/keyless`).
     static let keyless = HostFiles.built("keyless")
 
     /// The arguments of the sandbox's own namespaces, up to the first process's command.

@@ -1,6 +1,6 @@
 /// One control of the wall; its raw value is the name that refusals quote.
 ///
-/// Tests/Boundary/Hostile/COUPLINGS.md has a row for each coupling to prod that it stops.
+/// Tests/Swift/Boundary/Hostile/COUPLINGS.md has a row for each coupling to prod that it stops.
 public enum WallRule: String, Sendable, Codable, CaseIterable {
     /// The sandbox has its own network, whose only interfaces are loopback and its segment.
     case network = "no-route"

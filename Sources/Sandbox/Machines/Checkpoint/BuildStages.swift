@@ -32,7 +32,7 @@ extension CheckpointBuilder {
     /// - Parameter layout: Names the runtime's format. What it freezes must need no earlier step.
     package func provisionInSteps(with runtime: any Runtime, layout: String, into folder: String) async throws
     {
-        guard let lab = profile as? any SteppedLab else {
+        guard let lab = profile as? any StagedProfile else {
             return try await provision(with: runtime, into: folder)
         }
         func key(of number: Int) throws -> CacheKey {

@@ -1,20 +1,14 @@
-/// A lab whose checkpoint is shared, and which gets its own software in ``LabProfile/handOver(_:)``.
-package protocol DeployedLab: LabProfile {
-    /// Adds all that decides what is deployed.
-    func addDeployedInputs(to key: inout CacheKey) throws
-    /// Deploys just that, and leaves on the machines what a later hand-over needs to do only the differences.
-    func deployToSave(_ sandbox: Sandbox) async throws
-}
-
 extension CheckpointBuilder {
     /// The lab as it is after its deployment on a shared checkpoint: found in the cache, or built.
     ///
     /// Any other lab keeps its checkpoint, and so does one on VMs, which deploys at each restore.
     package func deployed(on base: Checkpoint) async throws -> Checkpoint {
-        guard let lab = profile as? any DeployedLab, base.description.strength == .disks else { return base }
+        guard let lab = profile as? any StagedProfile, base.description.strength == .disks,
+            let inputs = try lab.deployedInputs()
+        else { return base }
         var key = CacheKey()
         try key.add("base", file: base.entry.manifest)
-        try lab.addDeployedInputs(to: &key)
+        key.add("deployed", string: inputs)
         let entry = try await cache.entry(
             kind: "checkpoint", key: key, progress: progress.note, timings: progress.timings
         ) { folder in

@@ -141,7 +141,7 @@ extension CheckpointBuilder {
             try OpenSandboxes.checkMayBegin()
             try await Stages.measure(.forwards) { try await opened.offerForwards() }
             try await request.runtime.prepare(opened, from: request.source)
-            let service = try await (profile as? any ServedLab)?.serve(at: opened)
+            let service = try await (profile as? any StagedProfile)?.serve(at: opened)
             let machines = try await withThrowingTaskGroup(of: (any Machine).self) { group in
                 for spec in request.plan.machines {
                     group.addTask { try await request.runtime.start(spec, at: opened, from: request.source) }

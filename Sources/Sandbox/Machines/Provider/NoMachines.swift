@@ -10,7 +10,7 @@ package struct NoMachines: Provider {
 
     /// A profile's lab without its machines.
     package static func lab(like plan: LabPlan) -> any LabProfile {
-        var lab = EmptyLab(plan: plan)
+        var lab = ProfileWithoutMachines(plan: plan)
         lab.plan.machines = []
         lab.plan.hasResolver = false
         return lab
@@ -39,7 +39,7 @@ package struct NoMachines: Provider {
     }
 }
 
-private struct EmptyLab: LabProfile {
+private struct ProfileWithoutMachines: LabProfile {
     var plan: LabPlan
     let provisioningInputs: [String: String] = [:]
 

@@ -95,7 +95,7 @@ extension Provider {
 extension Sandbox {
     /// One sentence for each container that has used all of its memory.
     package var memoryShortages: [String] {
-        machines.values.filter { ($0 as? any DisklessMachine)?.hasRunOutOfMemory == true }.map {
+        machines.values.filter { ($0 as? any SharedKernelMachine)?.hasRunOutOfMemory == true }.map {
             "\($0.name) has used all of its \($0.spec.memoryMB) MiB, so the kernel killed a process; "
                 + "if production's machine has more, raise its `memory`"
         }.sorted()

@@ -51,7 +51,7 @@ package final class DiskWatch: Sendable {
     }
 
     private func keepBound(from first: Int) async {
-        let measurable = machines.compactMap { $0 as? any DisklessMachine }
+        let measurable = machines.compactMap { $0 as? any SharedKernelMachine }
         guard let boundMB, !measurable.isEmpty else { return }
         var last = first
         var taken = 0

@@ -1,11 +1,5 @@
 public import Boundary
 
-/// A machine that shares the host's kernel, so that its own isolation has to be proved too.
-package protocol SharedKernelMachine: Machine {
-    /// Checks what keeps its root from the host.
-    func isolationChecks() async throws -> [BoundaryProof.Check]
-}
-
 extension Sandbox {
     /// The checks that a `BoundaryProof` lacks: those of each container machine, and where default routes end.
     ///

@@ -8,9 +8,9 @@ import sys
 import textwrap
 from pathlib import Path
 
-from Tests.isolation import Isolation
+from Tests.Support.isolation import Isolation
 
-EXAMPLE = Path(__file__).parents[3] / "Examples/k3s-longhorn/drills/k3s-longhorn"
+EXAMPLE = Path(__file__).parents[4] / "Examples/k3s-longhorn/drills/k3s-longhorn"
 VOLUME = "pvc-7c1d4e52-90ab-4f6e-8d33-5b2a6c0e19f4"
 SUFFIXES = {"pi1": "25a77720", "pi2": "a593591d", "pi3": "6406c064"}
 SIZE, BLOCK = 64 << 20, 4096

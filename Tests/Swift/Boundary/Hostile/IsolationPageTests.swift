@@ -7,6 +7,7 @@ import Testing
 /// docs/isolation-boundary.md, COUPLINGS.md and the tests agree, row by row and in both directions.
 @Suite("The page on the wall") struct IsolationPageTests {
     static let checkout = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+        .deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent()
 
     /// The cells of each row of the table with these columns.
@@ -27,7 +28,7 @@ import Testing
     private func couplings() throws -> [[String]] {
         try rows(
             ["coupling", "attempts of the hostile suite", "rules", "test"],
-            in: "Tests/Boundary/Hostile/COUPLINGS.md")
+            in: "Tests/Swift/Boundary/Hostile/COUPLINGS.md")
     }
 
     @Test func describesEveryRule() throws {
@@ -57,10 +58,14 @@ import Testing
                 row[3].wholeMatch(of: /([A-Za-z]+)\.([A-Za-z]+)\/([A-Za-z]+)\(.*\)/), "\(row)")
             let folder = name.1.hasSuffix("Tests") ? name.1.dropLast(5) : name.1
             let sources = try FileManager.default.subpathsOfDirectory(
-                atPath: Self.checkout.appending(path: "Tests/\(folder)").path
+                atPath: Self.checkout.appending(
+                    path: "Tests/\(folder == "Controls" ? "Labs" : "Swift")/\(folder)"
+                ).path
             ).filter { $0.hasSuffix(".swift") }.map {
                 try String(
-                    contentsOf: Self.checkout.appending(path: "Tests/\(folder)/\($0)"), encoding: .utf8)
+                    contentsOf: Self.checkout.appending(
+                        path: "Tests/\(folder == "Controls" ? "Labs" : "Swift")/\(folder)/\($0)"),
+                    encoding: .utf8)
             }
             #expect(
                 sources.contains { $0.contains("struct \(name.2)") && $0.contains("func \(name.3)(") },

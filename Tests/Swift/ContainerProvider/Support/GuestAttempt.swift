@@ -1,1 +1,1 @@
-../../Controls/GuestAttempt.swift
+../../../Labs/Controls/GuestAttempt.swift

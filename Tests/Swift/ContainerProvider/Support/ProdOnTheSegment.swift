@@ -1,1 +1,1 @@
-../../Controls/ProdOnTheSegment.swift
+../../../Labs/Controls/ProdOnTheSegment.swift

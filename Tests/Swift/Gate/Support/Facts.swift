@@ -17,6 +17,7 @@ struct Facts {
         changing changed: String = GateConfiguration.mapFile, _ change: @escaping (String) -> String = { $0 }
     ) throws -> GateConfiguration {
         let checkout = CorpusEntry.folder.deletingLastPathComponent().deletingLastPathComponent()
+            .deletingLastPathComponent()
         return try GateConfiguration { path throws(GateError) in
             let frozen = CorpusEntry.folder.appending(path: "Law/\(path.split(separator: "/").last ?? "")")
             let file = path == GateConfiguration.rulesFile ? checkout.appending(path: path) : frozen

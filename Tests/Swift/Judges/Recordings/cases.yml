@@ -1,8 +1,8 @@
 # The cases that ReplayTests.swift judges again. `make recordings` runs each in a lab, and saves it beside this file.
 #
-#   lab        a folder of Tests/verdicts; a case without one was recorded by hand
+#   lab        a folder of Tests/Labs/verdicts; a case without one was recorded by hand
 #   drill      its first case runs, unless `case` names another
-#   change     instead of a drill, an entry of Tests/verdicts/office_changes.py that is applied
+#   change     instead of a drill, an entry of Tests/Labs/verdicts/office_changes.py that is applied
 #   runbook    followed in place of the lab's own
 #   edits      changes of the manifest, as old text and new text; SOON is a time between `after` and the case
 #   rewrites   the same for RECOVERY.md

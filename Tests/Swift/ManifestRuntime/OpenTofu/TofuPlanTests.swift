@@ -2,6 +2,7 @@ import DrillManifest
 import Foundation
 import Testing
 
+@testable import DNSRules
 @testable import LabComponents
 @testable import LabInfrastructure
 @testable import ManifestRuntime

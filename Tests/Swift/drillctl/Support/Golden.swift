@@ -5,7 +5,7 @@ import Testing
 ///
 /// With GOLDEN=write in the environment, it first writes the text there. Review the diff then.
 func expectGolden(_ text: String, _ name: String, sourceLocation: SourceLocation = #_sourceLocation) throws {
-    let file = "\(Program.checkout)/Tests/drillctl/Golden/\(name).txt"
+    let file = "\(Program.checkout)/Tests/Swift/drillctl/Golden/\(name).txt"
     if ProcessInfo.processInfo.environment["GOLDEN"] == "write" {
         try text.write(toFile: file, atomically: true, encoding: .utf8)
     }

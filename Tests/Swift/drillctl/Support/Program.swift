@@ -62,7 +62,7 @@ struct Program {
         folder = ownCheckout
     }
 
-    static let checkout = URL(filePath: #filePath)
+    static let checkout = URL(filePath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().path
 

@@ -14,7 +14,7 @@ struct ShopSite {
 
     /// Makes the shop, with a key that its base trusts; `edit` changes the base's files.
     init(_ edit: (inout [String: String]) -> Void = { _ in }) throws {
-        let shop = "\(Program.checkout)/Tests/released/shop"
+        let shop = "\(Program.checkout)/Tests/Released/shop"
         var files: [String: String] = [:]
         for path in try FileManager.default.subpathsOfDirectory(atPath: shop) {
             files[path] = try? String(contentsOfFile: "\(shop)/\(path)", encoding: .utf8)

@@ -1,4 +1,4 @@
-# A machine whose data changes by itself. Tests/Judges/Recordings/cases.yml has the right results.
+# A machine whose data changes by itself. Tests/Swift/Judges/Recordings/cases.yml has the right results.
 schema: 4
 root: ../..
 production: {networks: [192.0.2.1]}

@@ -1,0 +1,150 @@
+import DrillManifest
+package import Evidence
+package import Judges
+import Machines
+import Operator
+
+/// Everything that the phases work with: the lab, the clients that write to it, and the evidence.
+package struct CaseContext: Sendable {
+    /// Which round of a case is running; most cases have only one.
+    ///
+    /// Some cases begin with an extra fault and recovery, which only prepares the lab. That is the first round. The
+    /// second round is the one that gets the verdict: it injects the fault again, or it applies a change.
+    package enum Round { case only, first, second }
+
+    package var system: any SystemUnderTest
+    let label: CaseLabel
+    package let draft: VerdictDraft
+    package let evidence: EvidenceCase
+    package let backupOutput: BackupOutput
+    /// The record with which the phases begin.
+    package let newRecord: CaseRecord
+    private(set) var round: Round
+    package private(set) var clients: LedgerClients
+    /// Supplies quiet runs, which show what changes in the lab by itself; nil if no surveys are compared.
+    package var quietRuns: QuietRuns?
+    let host: HostWatch
+    package let probing = Probing()
+    let stepWatch = StepWatch()
+    /// Notices whether a recovery or a change has edited the operator's secrets.
+    ///
+    /// The machines may need these secrets after a boot, so such an edit is a reason to test a reboot.
+    package let secretStore: FolderChanges
+    /// Notices when the operator's secrets change, because the journal must know a new secret to hide it in the logs.
+    private let secretsWatch: FolderChanges
+    private let secrets: [String: String]
+
+    /// Prepares a case, and writes a temporary `unproven` verdict to the evidence.
+    ///
+    /// If the case is interrupted, that verdict remains.
+    ///
+    /// - Parameters:
+    ///   - hasClients: Whether clients will write, although the case may be a fidelity gate.
+    ///   - earlier: An earlier attempt at the same case, which this attempt replaces in the evidence.
+    init(
+        _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft, round: Round = .only,
+        hasClients: Bool = false, after earlier: Attempt? = nil
+    ) throws {
+        self.system = system
+        self.label = label
+        self.draft = draft
+        self.round = round
+        var record = Self.makeRecord(from: label.naming(draft.verdict), on: system, after: earlier)
+        let hasMachines = !(system.sandbox.provider is NoMachines)
+        if system.surveyed == nil, hasMachines, record.draft.kind != .gate {
+            record.draft.note(
+                "The profile has no manifest, so its lab was not surveyed, watched for crashes or rebooted.")
+        }
+        // Most fidelity gates only compare a healthy lab with production, which needs no writes.
+        if system.stores.names.isEmpty, hasClients || record.draft.kind != .gate {
+            record.draft.hasNoStore = true
+            if hasMachines { record.draft.note(Self.noteOnMissingStore(in: draft.checkout)) }
+        }
+        newRecord = record
+        let safe = system.sandbox.safe
+        secretStore = FolderChanges(in: safe)
+        secretsWatch = FolderChanges(in: safe)
+        secrets = try draft.secrets(safe)
+        let redactor = try Redactor(secrets)
+        evidence =
+            try earlier?.evidence.beginningAgain(record.draft, redactor: redactor)
+            ?? draft.run.beginCase(record.draft, redactor: redactor)
+        backupOutput = BackupOutput(of: evidence, title: label.title)
+        clients = try LedgerClients(in: system.sandbox, of: evidence, stores: system.stores, round: round)
+        host = HostWatch(of: system.sandbox) { [journal = evidence.journal] in journal.elapsed.seconds }
+    }
+
+    /// Makes the record with which the phases begin, from a verdict that has no result yet.
+    ///
+    /// If there was an `earlier` attempt at the case, the record keeps the start time of that attempt.
+    private static func makeRecord(
+        from blank: Verdict, on system: any SystemUnderTest, after earlier: Attempt?
+    ) -> CaseRecord {
+        var record = CaseRecord(blank)
+        record.ledger.stores = system.stores.names
+        record.ledger.slowStores = system.stores.slow
+        record.host.isEmulating = record.draft.sandbox.accelerator == Accelerator.emulation.rawValue
+        record.draft.started = earlier?.verdict.started ?? record.draft.started
+        return record
+    }
+
+    private static func noteOnMissingStore(in project: Checkout) -> String {
+        let fact = "The lab has no store, so no loss of writes was measured."
+        guard project.kind == .repository else { return fact }
+        return "\(fact) To find stores, run `drillctl up`, and then `drillctl init` again."
+    }
+
+    /// Returns a copy of this lab for the first round of a case that has two rounds.
+    ///
+    /// That round only prepares the lab and is not judged. So the copy has its own clients, whose writes do not count.
+    func forFirstRound() throws -> CaseContext {
+        var lab = self
+        lab.round = .first
+        lab.clients = try LedgerClients(
+            in: system.sandbox, of: evidence, stores: system.stores, round: .first)
+        return lab
+    }
+
+    /// Seconds since the start of the case.
+    package var now: Double { evidence.journal.elapsed.seconds }
+
+    package var slowdown: Int { system.sandbox.provider.slowdown }
+
+    /// Describes a wait that has just timed out; `began` is its start, in seconds since the start of the case.
+    package func wait(since began: Double) -> Objection.Wait { .init(from: began, to: now) }
+
+    /// Writes an entry to the journal, and returns its time in seconds since the start of the case.
+    ///
+    /// If a case has two rounds, the first one only prepares the lab. Its entries are not written, because times and losses
+    /// are measured in the second round.
+    @discardableResult
+    package func mark(_ entry: JournalEntry) throws -> Double {
+        round == .first ? now : try evidence.journal.record(entry).at
+    }
+
+    /// Reports progress, redacted because a probe's output may contain a secret.
+    @Sendable package func say(_ line: String) {
+        label.say("\(label.title): \(evidence.journal.redact(line))")
+    }
+
+    /// Prints a line of progress; with `--verbose`, it also prints `seen`, which is what a check has observed.
+    package func say(_ line: String, seen: String) {
+        say(line)
+        Reporter.shared.quote(evidence.journal.redact(seen), of: label.title)
+    }
+
+    /// Passes the sandbox's current secrets to the journal, which redacts them from now on.
+    @Sendable package func learnSecrets() {
+        guard secretsWatch.hasChanged() else { return }
+        // A section may leave unreadable files in the secret store. That must not prevent the verdict.
+        try? evidence.journal.learn(draft.secrets(system.sandbox.safe))
+    }
+
+    /// Makes the player that follows runbook sections in this lab.
+    func player(human: HumanTable, stepDeadline: Duration) -> SectionPlayer {
+        SectionPlayer(
+            system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,
+            human: human,
+            title: label.title, stepDeadline: stepDeadline, say: say)
+    }
+}

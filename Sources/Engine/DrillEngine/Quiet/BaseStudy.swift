@@ -1,0 +1,166 @@
+import Evidence
+import Foundation
+import Judges
+import Machines
+import Surveys
+
+/// Measures how the base's lab behaves without a change, usually in a single sandbox, and caches the result.
+package struct BaseStudy: Sendable {
+    /// The measurements of the base so far; each property is nil until it has been measured or found in the cache.
+    private struct Measurements {
+        var quietRuns: [QuietRun]?
+        var savedByJobs: SavedData?
+        var answers: Specification?
+    }
+
+    package let quietRuns: QuietRuns
+    private let lab: QuietRunMaker
+    private let jobs: any ScheduledJobs
+    private let say: @Sendable (String) -> Void
+
+    /// Prepares the study of the base's lab in `fixture`; nothing is measured yet.
+    ///
+    /// - Parameter mayReboot: Whether the quiet runs may include a reboot of the machines.
+    package init(of fixture: DrillFixture, jobs: any ScheduledJobs, mayReboot: Bool, label: CaseLabel) {
+        let profile = fixture.environment.profile
+        self.jobs = jobs
+        say = { label.say("\(label.title): \($0)") }
+        lab = QuietRunMaker(fixture: fixture, profile: profile, title: label.title, jobs: jobs)
+        quietRuns = QuietRuns(
+            lab: lab, cache: fixture.environment.cache, shared: fixture.plainQuietRuns, mayReboot: mayReboot)
+    }
+
+    /// Returns the base's quiet runs, its answers to clients' requests, and the data that its scheduled jobs save.
+    package func result(in place: QuietRuns.Place) async throws -> BaseMeasurements {
+        var known = try await Measurements(
+            quietRuns: quietRuns.cachedPlainRuns(), savedByJobs: lab.cachedData(savedBy: jobs),
+            answers: quietRuns.cachedSpecification())
+        // If the quiet runs are not cached, they need a sandbox. To save time, measure the rest there too.
+        if known.quietRuns == nil { try await tryMeasuringAll(&known, in: place) }
+
+        // Each measurement that is still missing now gets a sandbox of its own.
+        let plainRuns =
+            if let runs = known.quietRuns { runs } else { try await quietRuns.plain(in: place, say: say) }
+        // `ofBase` turns an error into `.failure`, so that the change can still be checked without the answers.
+        let answers = try await Result.ofBase {
+            if let knownAnswers = known.answers { return knownAnswers }
+            return try await quietRuns.specification(in: place, say: say)
+        }
+        let saved = try await savedData(known.savedByJobs, in: place)
+        return BaseMeasurements(plainRuns: plainRuns, saved: saved, specification: answers)
+    }
+
+    /// Starts a sandbox of the base, and tries to take all the measurements of `known` in that one sandbox.
+    ///
+    /// If a measurement fails, the earlier results stay in `known`, and the caller measures the rest. An error is only
+    /// thrown if the program is being stopped.
+    private func tryMeasuringAll(_ known: inout Measurements, in place: QuietRuns.Place) async throws {
+        say("running the base without the change, to see what it does by itself, answers and saves")
+        do {
+            try await ScratchSandbox.with(lab.restore(in: place), of: lab.profile) { baseLab in
+                try await measure(&known, in: baseLab)
+            }
+        } catch  where !isInterrupted {
+            Reporter.shared.quote("one sandbox has not shown all of the base", of: lab.title)
+        }
+    }
+
+    /// Whether the whole run is being stopped, so that an error says nothing about the base.
+    private var isInterrupted: Bool { Task.isCancelled || OpenSandboxes.areClosing }
+
+    /// Measures how the lab behaves without the change, and stores the results in `known` and in the cache.
+    ///
+    /// It measures which data changes by itself, how the lab answers requests such as those for web pages, and which
+    /// data the scheduled jobs back up.
+    private func measure(_ known: inout Measurements, in baseLab: ScratchSandbox) async throws {
+        let system = baseLab.system
+
+        // 1. Make a quiet run without a reboot. `keep` stores a result in the cache.
+        var quietRunner = try await QuietSandbox(baseLab, of: lab, plan: quietRuns.plainPlan)
+        let planWithoutReboot = quietRuns.plainPlan.stages[0]
+        let firstRun = try await quietRuns.keep(quietRunner.complete(planWithoutReboot))
+
+        // 2. Send the requests that a client would send, and record the answers in a `Specification`.
+        var answers = try await Specification(of: system, surveyedAs: quietRunner.first)
+        answers.leavesNoTrace = try await isUnchanged(baseLab, since: firstRun, madeBy: quietRunner)
+
+        // 3. Make a quiet run with a reboot.
+        let bootRun = try await runWithReboot(in: &quietRunner)
+        known.quietRuns = try await acceptedRuns(
+            firstRun, bootRun, wasDataChangedBetweenRuns: !answers.leavesNoTrace)
+        let hasBootFailed = bootRun?.id == QuietRun.idOfFailure
+
+        // 4. A server may make a new key or certificate at each boot. So ask again, and drop the answers that differ.
+        if bootRun != nil, !hasBootFailed { try await answers.confirm(in: system) }
+        await quietRuns.keep(answers)
+        known.answers = answers
+
+        // 5. Run the scheduled jobs. They come last, because they may change the lab.
+        if !hasBootFailed, known.savedByJobs == nil {
+            known.savedByJobs = try await lab.run(jobs, in: baseLab)
+        }
+    }
+
+    /// Surveys `baseLab` again, and returns whether it is unchanged since the end of `quietRun`.
+    ///
+    /// - Parameter quietRunner: Has made `quietRun` in `baseLab`, and still has the surveys of that run.
+    private func isUnchanged(
+        _ baseLab: ScratchSandbox, since quietRun: QuietRun, madeBy quietRunner: QuietSandbox
+    ) async throws -> Bool {
+        let surveyAtStartOfRun = quietRunner.first
+        let surveyAtEndOfRun = quietRunner.running
+        // Every later survey is given the lab's first survey, so that it reads the same things.
+        let newSurvey = try await baseLab.survey(after: surveyAtStartOfRun)
+        // Ignore the data that has changed by itself during the quiet run (its `churn`).
+        let comparison = SurveyComparison(from: surveyAtEndOfRun, to: newSurvey, churn: quietRun.churn)
+        return !comparison.hasFindings
+    }
+
+    /// Makes a quiet run that reboots the machines; returns nil if the plan allows no reboot.
+    ///
+    /// If the run fails, the returned `QuietRun` records the error. This only throws if the program is being stopped.
+    private func runWithReboot(in sandbox: inout QuietSandbox) async throws -> QuietRun? {
+        // The plan has one stage for each quiet run: first one without a reboot, and then perhaps one with a reboot.
+        guard let bootStage = quietRuns.plainPlan.stages.dropFirst().first else { return nil }
+        do { return try await sandbox.complete(bootStage) } catch  where !isInterrupted {
+            return QuietRun(bootStage, endedBy: error)
+        }
+    }
+
+    /// Returns two quiet runs of one sandbox as a list, or nil if the second run is misleading and must be repeated.
+    ///
+    /// - Parameters:
+    ///   - firstRun: The run without a reboot.
+    ///   - bootRun: The second run, which reboots the machines; nil if there was none. If it is good, it is cached.
+    ///   - wasDataChangedBetweenRuns: Whether the caller has changed data, for example by requesting a web page.
+    private func acceptedRuns(_ firstRun: QuietRun, _ bootRun: QuietRun?, wasDataChangedBetweenRuns: Bool)
+        async throws -> [QuietRun]?
+    {
+        guard let bootRun else { return [firstRun] }
+        // A failed run contains only its error and no measurement, so it cannot mislead.
+        let hasBootFailed = bootRun.id == QuietRun.idOfFailure
+        if hasBootFailed { return [firstRun, bootRun] }
+        // A quiet run assumes that every change since the sandbox's first survey has happened by itself. If we have
+        // changed data ourselves, that is wrong, and later cases would ignore damage to this data.
+        if wasDataChangedBetweenRuns { return nil }
+        return try await [firstRun, quietRuns.keep(bootRun)]
+    }
+
+    /// Returns the data that the base's scheduled jobs save, or the reason why it could not be measured.
+    ///
+    /// The jobs only run if `known` is nil. An error is only thrown if the run is interrupted.
+    private func savedData(_ known: SavedData?, in place: QuietRuns.Place) async throws -> Result<
+        SavedData, Objection
+    > {
+        if let known { return .success(known) }
+        do {
+            let saved = try await lab.savedData(by: jobs, in: place) {
+                say("running the scheduled jobs without the change, to see what they save")
+            }
+            return .success(saved)
+        } catch  where !isInterrupted {
+            return .failure(
+                .unproven(.backup, "it is not known what the jobs save without the change: \(error)"))
+        }
+    }
+}

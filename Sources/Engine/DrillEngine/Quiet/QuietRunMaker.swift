@@ -1,0 +1,98 @@
+import DrillManifest
+import Evidence
+import Judges
+import Machines
+import Runbooks
+import Surveys
+
+/// Makes the quiet runs for one case, in new sandboxes that are restored from the same checkpoint as the case's.
+struct QuietRunMaker: QuietRunSource {
+    let fixture: DrillFixture
+    let profile: any Profile
+    /// The case's name in progress messages.
+    let title: String
+    /// The case for which the quiet runs are made; it defines how they back up the lab's data.
+    ///
+    /// If this is nil, the quiet runs skip that backup.
+    var drillCase: DrillCase?
+    /// The simple HTTP GET requests of the case's section, which a quiet run repeats.
+    ///
+    /// Each request has the form of a `Section` with just that one command.
+    var requests: [Section] = []
+    /// The scheduled jobs that a quiet run starts; set only in `drillctl apply`.
+    var jobs: (any ScheduledJobs)?
+
+    /// Whether a quiet run keeps its full surveys, as test data for this tool's own tests.
+    var isRecorded: Bool {
+        let wantsTestData = fixture.subject.settings.recordings != nil
+        // Only the quiet runs of `drillctl apply` start scheduled jobs. Those runs can be too long to keep.
+        let isApplyCommand = jobs != nil
+        return wantsTestData && !isApplyCommand
+    }
+
+    /// Returns the cache key of a quiet run, which has every input that can affect the run's result.
+    func key(of plan: QuietRun.Plan) throws -> CacheKey {
+        var key = CacheKey()
+        try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
+        key.add("engine", string: PackageVersion.number)
+        for (name, source) in SurveyRequest.modules { key.add("reader \(name)", string: source) }
+        try profile.abilities.addSurveyInputs(&key, plan.takesBackup ? drillCase : nil)
+        if isRecorded { key.add("with its surveys", string: "") }
+        key.add("plan", string: plan.words)
+        if plan.repeatsRequests {
+            key.add("requests", string: requests.map(\.source).joined(separator: "\n"))
+        }
+        return key
+    }
+
+    func run(_ plan: QuietRun.Plan, in place: QuietRuns.Place, goesOn: (QuietRun) async throws -> Bool)
+        async throws
+    {
+        try await ScratchSandbox.with(restore(in: place), of: profile) { lab in
+            var sandbox = try await QuietSandbox(lab, of: self, plan: plan)
+            for stage in plan.stages {
+                guard try await goesOn(sandbox.complete(stage)) else { return }
+            }
+        }
+    }
+
+    /// Restores a new sandbox from the case's checkpoint; `place` says how it gets room on the host.
+    func restore(in place: QuietRuns.Place) async throws -> Sandbox {
+        let builder = fixture.builder
+        let checkpoint = fixture.checkpoint
+        let purpose = "a quiet run: the lab without a fault"
+        return switch place {
+        case .queue: try await builder.restore(checkpoint, purpose: purpose)
+        case .instead(let sandbox):
+            try await builder.restore(checkpoint, purpose: purpose, insteadOf: sandbox)
+        case .beside: try await builder.restoreAsGuest(checkpoint, purpose: purpose)
+        }
+    }
+}
+
+extension DrillFixture {
+    /// Returns the object that makes and caches one case's quiet runs; nil if the profile does not support surveys.
+    package func quietRuns(of plan: DrillPlan) -> QuietRuns? {
+        let profile = environment.profile
+        guard let schema = profile.abilities.schema else { return nil }
+        let name = plan.declaredName
+        let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
+        // A quiet run repeats the simple HTTP GET requests of the runbook section. `alone` is such a request as a
+        // command that can run without the other steps. For any other kind of request, it is nil.
+        let repeatableRequests = plan.section.requests.compactMap(\.alone)
+        let lab = QuietRunMaker(
+            fixture: self, profile: profile, title: plan.title, drillCase: drillCase,
+            requests: repeatableRequests)
+        let mayReboot = schema.judgesBySurvey && drillCase?.skipRestart == nil
+        let runsOfAllCases = plainQuietRuns
+        return QuietRuns(lab: lab, cache: environment.cache, shared: runsOfAllCases, mayReboot: mayReboot)
+    }
+
+    /// Waits until the short quiet runs that all cases share are available.
+    ///
+    /// A case calls this before it starts its own sandbox. Otherwise it would need two sandboxes at the same time: its
+    /// own, and one for the quiet runs.
+    package func awaitPlainQuietRuns(of plan: DrillPlan) async throws {
+        _ = try await quietRuns(of: plan)?.plain(in: .queue) { plan.say("\(plan.title): \($0)") }
+    }
+}

@@ -1,0 +1,80 @@
+import Evidence
+import Foundation
+import Machines
+import Operator
+package import Runbooks
+package import Surveys
+
+/// A temporary sandbox for trying out runbook sections; it produces no verdict and no evidence.
+package struct ScratchSandbox: Sendable {
+    package let system: any SurveyedSystem
+    private let profile: any Profile
+    private let secrets: [String: String]
+    private let journal: Journal
+
+    /// Restores a sandbox, calls `work` with it, and deletes it afterwards.
+    package static func with<Value>(_ fixture: DrillFixture, _ work: (ScratchSandbox) async throws -> Value)
+        async throws -> Value
+    {
+        let sandbox = try await fixture.builder.restore(
+            fixture.checkpoint, purpose: "a trial of the runbook's sections")
+        return try await with(sandbox, of: fixture.environment.profile, work)
+    }
+
+    /// Checks the isolation of a restored sandbox, calls `work` with it, and then deletes the sandbox.
+    static func with<Value>(
+        _ sandbox: Sandbox, of profile: any Profile, _ work: (ScratchSandbox) async throws -> Value
+    )
+        async throws -> Value
+    {
+        try await sandbox.closing { sandbox in
+            guard let system = try profile.system(in: sandbox).surveyed else {
+                throw NotYet("the lab cannot be surveyed")
+            }
+            try await Inspection(profile: profile, system: system).proveIsolation { _ in }
+            let secrets = try profile.secrets(in: sandbox.safe)
+            let journal = try Journal(
+                creating: URL(filePath: sandbox.log("sections")), redactor: Redactor(secrets))
+            return try await work(
+                ScratchSandbox(system: system, profile: profile, secrets: secrets, journal: journal))
+        }
+    }
+
+    /// Surveys the lab; if a service is still starting, it tries again for a short time.
+    package func survey(after earlier: LabSurvey? = nil) async throws -> LabSurvey {
+        try await system.settledSurvey(after: earlier)
+    }
+
+    /// Runs a section, and returns the reason why it stopped early; nil if it ran to its end.
+    package func follow(_ section: Section, stepDeadline: Duration) async throws -> String? {
+        let player = SectionPlayer(
+            system: system, journal: journal, secrets: secrets,
+            learnSecrets: { try? journal.learn(profile.secrets(in: system.sandbox.safe)) },
+            human: try profile.manualSteps(), title: section.title, stepDeadline: stepDeadline, say: { _ in })
+        let sectionStart = journal.elapsed
+        let (outcome, _) = try await player.follow(section)
+        try Task.checkCancellation()
+        guard let failure = outcome.message else { return nil }
+        return redact(
+            await addingCauses(to: failure, lastStep: outcome.steps.last, sectionStart: sectionStart))
+    }
+
+    /// Returns the message of a failed section, followed by its likely causes in parentheses.
+    ///
+    /// - Parameter sectionStart: The time on the journal's clock at which the section began.
+    private func addingCauses(to failure: String, lastStep: StepRecord?, sectionStart: Duration) async
+        -> String
+    {
+        // The last step may have failed only because the sandbox lacks something that production has.
+        if let lastStep, let explanation = await system.lack(shownBy: lastStep) {
+            let whatIsMissing = explanation.facts[0]
+            let advice = explanation.next ?? ""
+            return "\(failure) (\(whatIsMissing). \(advice))"
+        }
+        let causes = await system.likelyCauses(of: failure, since: (journal.elapsed - sectionStart).seconds)
+        return failure + causes.map { " (\($0))" }.joined()
+    }
+
+    /// Removes the lab's secrets from a text.
+    package func redact(_ text: String) -> String { journal.redact(text) }
+}

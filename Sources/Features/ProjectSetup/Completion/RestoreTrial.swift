@@ -1,0 +1,190 @@
+import Boundary
+import DrillEngine
+import DrillManifest
+import JobWatching
+import LabComponents
+import Machines
+import ManifestRuntime
+import Runbooks
+import Surveys
+
+/// A scratch lab whose jobs have run, and in which one can see what a section does.
+///
+/// Each store takes a numbered record before each job and each section. So the last record that it has after a section
+/// shows whether it was restored, and from the backup of which job, wherever that is kept.
+struct RestoreTrial {
+    /// What is destroyed before a section is followed.
+    enum Loss {
+        case files([LabCommand])
+        case machine(String)
+    }
+
+    let backups: BackupJobs
+    /// Nil unless the lab is on a built-in base.
+    let badCommits: BadCommitDraft?
+    /// Whether it is no longer fit for another section.
+    private(set) var isSpoiled = false
+    private let scratch: ScratchSandbox, lab: LabAccess, stores: [FoundData], services: [FoundService]
+    private let timeout: Duration, playsTime: Duration
+    private var survey: LabSurvey
+    /// The number of the last record, which is above those of all jobs.
+    private var record = 1000
+
+    init(
+        _ scratch: ScratchSandbox, of profile: ManifestProfile, contents: LabContents, byHand: [ScheduledJob],
+        playsTime: Duration
+    )
+        async throws
+    {
+        let testbed = try profile.testbed(in: scratch.system.sandbox)
+        self.scratch = scratch
+        lab = LabAccess(testbed, of: profile)
+        self.playsTime = playsTime
+        stores = contents.data
+        services = contents.services.filter { !$0.isStock }
+        timeout = profile.manifest.settle * testbed.slowdown
+        badCommits = profile.gitOps == nil ? nil : try await BadCommitDraft(in: lab)
+        backups = try await BackupJobs(in: scratch, of: profile, stores: stores, byHand: byHand)
+        // What a job does when its hour comes would be taken for the work of a section.
+        _ = try await lab.lines(on: lab.machines) { _ in
+            "systemctl kill --kill-whom=main --signal=STOP cron || true"
+        }
+        _ = try await scratch.system.becomesHealthy(within: timeout)
+        survey = try await scratch.survey()
+    }
+
+    /// Follows a section.
+    mutating func observe(_ section: Section, after loss: Loss?) async throws -> Observation {
+        record += 1
+        let written = await lab.write(record, to: stores)
+        isSpoiled = true
+        try await cause(loss)
+        let watch = try await FileReads(of: backups.files, in: lab)
+        let began = ContinuousClock.now
+        let failure = try await follow(section)
+        let duration = began.duration(to: .now)
+        let neededDrop =
+            failure != nil && loss == nil && !section.runsPlays ? try await retryWithoutData(section) : nil
+        let reads = try await backups.sources(of: watch.end())
+        let harm = failure == nil ? try await unhealthyProbes() : nil
+        var rolledBack = [FoundData]()
+        var origins = [Int: String]()
+        for one in written {
+            let last = await lab.lastRecord(of: one.store)
+            guard last != record, last != nil || failure == nil else { continue }
+            rolledBack.append(one)
+            if let last { origins[last] = one.label }
+        }
+        let before = survey
+        survey = try await scratch.survey(after: before)
+        let restoration = Restoration(from: before, to: survey, backups: backups.files) { server in
+            written.contains { $0.isServed(by: server) } && !rolledBack.contains { $0.isServed(by: server) }
+        }
+        let needed = backups.needed(
+            reads: reads, stores: origins, hasPutBackFiles: rolledBack.isEmpty && !restoration.mayBeARestart)
+        let setUp = SetUpChange(from: before, to: survey)
+        isSpoiled =
+            setUp.altersTheLab || failure ?? harm != nil || needed.isEmpty && !rolledBack.isEmpty
+            || before.hasLostData(in: survey)
+        return Observation(
+            restoration: restoration, rolledBack: rolledBack, backups: needed, neededDrop: neededDrop == true,
+            failure: neededDrop == nil ? failure : nil, harm: harm, duration: duration, setUp: setUp)
+    }
+
+    private func cause(_ loss: Loss?) async throws {
+        switch loss {
+        case .files(let deletions): for command in deletions { _ = try await lab.succeeds(command) }
+        case .machine(let name): try await scratch.system.manualSteps.replace(name)
+        case nil: break
+        }
+    }
+
+    private func follow(_ section: Section) async throws -> String? {
+        try await scratch.follow(
+            section, stepDeadline: timeout + (section.runsPlays ? max(playsTime * 3, .seconds(300)) : .zero))
+    }
+
+    /// Most dumps load only where their tables are gone, and some only where their database is.
+    ///
+    /// - Returns: Whether the databases had to be dropped; nil if the section fails in any case.
+    private func retryWithoutData(_ section: Section) async throws -> Bool? {
+        let databases = stores.filter(\.isInServer).map(\.store)
+        for drops in databases.isEmpty ? [] : [false, true] {
+            for store in databases { _ = try? await lab.run(drops ? store.drop : store.deletion, of: store) }
+            if try await follow(section) == nil { return drops }
+        }
+        return nil
+    }
+
+    /// Stops all services, adds an empty line to each configuration file, and follows a section.
+    ///
+    /// - Returns: The first service that runs again, and the files that are as they were.
+    mutating func repairs(by section: Section) async throws -> (
+        service: FoundService?, settings: [(machine: String, path: String)]
+    ) {
+        let settings = survey.settings.sorted { $0.key < $1.key }
+        for service in services { _ = try await lab.succeeds(service.stop) }
+        for (machine, paths) in settings {
+            try await lab.output(
+                of: LabCommand(Self.mark, on: machine), input: paths.joined(separator: "\n") + "\n")
+        }
+        // It may fail at a check that needs one of the others.
+        _ = try await follow(section)
+        var started = [FoundService]()
+        var putBack = [(String, String)]()
+        for (machine, _) in settings {
+            putBack += ((try? await lab.lines(of: LabCommand(Self.unmark, on: machine))) ?? []).map {
+                (machine, $0)
+            }
+        }
+        for service in services where try await lab.succeeds(service.runs) { started.append(service) }
+        for service in services { _ = try await lab.succeeds(service.start) }
+        if try await unhealthyProbes() == nil {
+            survey = try await scratch.survey()
+        } else {
+            isSpoiled = true
+        }
+        return (started.first, putBack)
+    }
+
+    private static let mark = #"""
+        rm -rf /run/drill-settings; mkdir -m 700 /run/drill-settings
+        while read -r file; do [ ! -w "$file" ] || { cp --parents "$file" /run/drill-settings; echo >>"$file"; }; done
+        """#
+    /// Prints the files that are as they were, and puts the others back.
+    private static let unmark = #"""
+        cd /run/drill-settings
+        find . -type f -printf '/%P\n' | sort | while read -r file; do
+            if cmp -s ".$file" "$file"; then echo "$file"; else cat ".$file" >"$file" || true; fi
+        done
+        """#
+
+    /// Whether a section brings back the data of some servers, once some commands have deleted it.
+    mutating func isRestored(_ servers: [LabSurvey.Item], by section: Section, after deletions: [LabCommand])
+        async throws -> Bool
+    {
+        // The records of a store have shown that already.
+        guard !deletions.isEmpty,
+            servers.contains(where: { server in !stores.contains { $0.isServed(by: server) } })
+        else { return false }
+        isSpoiled = true
+        for command in deletions { _ = try await lab.succeeds(command) }
+        guard try await follow(section) == nil else { return false }
+        return try await survey.hasData(of: servers, in: scratch.survey(after: survey))
+    }
+
+    /// What keeps the lab from becoming healthy; nil if nothing does.
+    private func unhealthyProbes() async throws -> String? {
+        let notice = Task { [timeout] in
+            try await Task.sleep(for: .seconds(15))
+            Reporter.shared.tell(
+                "the lab is not healthy after that section; waiting up to \(timeout.inWords) …")
+        }
+        defer { notice.cancel() }
+        do { _ = try await scratch.system.becomesHealthy(within: timeout) } catch {
+            try Task.checkCancellation()
+            return scratch.redact("\(error)")
+        }
+        return nil
+    }
+}

@@ -1,0 +1,100 @@
+import DrillEngine
+import DrillManifest
+import Evidence
+import LabComponents
+import LabInfrastructure
+import Machines
+import ManifestRuntime
+import Synchronization
+
+/// The sandbox of `drillctl watch`, with the profile as one save has left it.
+final class WatchTarget: ChangeTarget {
+    let sandbox: Sandbox
+    let profile: ManifestProfile
+    let fixture: DrillFixture
+    private let outdatedPods: OutdatedPods
+    private let notes = Mutex<[String]>([])
+
+    /// Steps that end sooner than this print nothing of their own.
+    private static let quietFor = Duration.seconds(10)
+
+    init(sandbox: Sandbox, profile: ManifestProfile, fixture: DrillFixture, outdatedPods: OutdatedPods) {
+        self.sandbox = sandbox
+        self.profile = profile
+        self.fixture = fixture
+        self.outdatedPods = outdatedPods
+    }
+
+    var remarks: [String] { notes.withLock(\.self).map(redact) }
+
+    var settle: Duration { profile.manifest.settle * sandbox.provider.slowdown }
+
+    func names(for files: Set<String>) -> [String] { rollout(files).names }
+
+    func hasProbes(for files: Set<String>) -> Bool {
+        files.contains(profile.manifestFile) || !rollout(files).isEmpty
+    }
+
+    func apply(_ files: Set<String>) async throws {
+        let began = ContinuousClock.now
+        let progress = BringUp(timings: fixture.environment.timings) { [self] line in
+            if began.duration(to: .now) > Self.quietFor { fixture.environment.say(redact(line)) }
+        }
+        if profile.gitOps != nil, files.contains(profile.manifestFile) {
+            try await profile.openDownloads(in: sandbox)
+        }
+        try await outdatedPods.find(in: profile.testbed(in: sandbox))
+        try await redactingErrors { try await rollout(files).apply(in: sandbox, progress: progress) }
+    }
+
+    func becomesHealthy(after files: Set<String>, within timeout: Duration) async throws {
+        try await redactingErrors {
+            if let gitOps = profile.gitOps {
+                try await follow(gitOps, grace: timeout)
+                let progress = BringUp(timings: fixture.environment.timings, say: fixture.environment.say)
+                try await profile.provisionOnce(in: sandbox, progress: progress)
+            }
+            // An edit of the manifest may be one of any probe.
+            if files.contains(profile.manifestFile), profile.gitOps == nil {
+                _ = try await profile.system(in: sandbox).becomesHealthy(within: timeout)
+            } else {
+                _ = try await rollout(files).becomesHealthy(in: sandbox, within: timeout)
+            }
+        }
+        let outdated = try await outdatedPods.find(in: profile.testbed(in: sandbox))
+        notes.withLock { $0 += outdated }
+    }
+
+    func logs(for files: Set<String>) async -> String? {
+        let refused = profile.gitOps == nil ? [] : await profile.refusedDownloads(in: sandbox)
+        let lines =
+            [await rollout(files).logs(in: sandbox)].compactMap(\.self)
+            + refused.suffix(4).map { redact("the sandbox \($0)") }
+        return lines.isEmpty ? nil : lines.joined(separator: "\n")
+    }
+
+    /// The grace period is for errors: a rollout that only takes its time is not called unhealthy before `settle`.
+    private func follow(_ gitOps: GitOps, grace: Duration) async throws {
+        let isFirstLook = grace < settle
+        let findings = try await gitOps.follow(
+            .save, in: profile.testbed(in: sandbox), grace: isFirstLook ? grace : nil, within: settle
+        ) {
+            if isFirstLook { fixture.environment.say(redact($0).withoutControls) }
+        }
+        notes.withLock { $0 = findings.notes }
+    }
+
+    private func rollout(_ files: Set<String>) -> Rollout {
+        Rollout(of: files.sorted(), in: profile, isWatched: true)
+    }
+
+    private func redactingErrors(_ body: () async throws -> Void) async throws {
+        do { try await body() } catch { throw DrillError(redact("\(error)")) }
+    }
+
+    /// The secret store is read each time, since a step may have added to it.
+    private func redact(_ text: String) -> String {
+        let redactor = try? fixture.redactor().adding(profile.secrets(in: sandbox.safe))
+        return redactor?.redact(text) ?? "not shown, since the secrets in \(sandbox.safe) cannot be read"
+    }
+}

@@ -1,0 +1,17 @@
+package import DrillEngine
+import DrillManifest
+import Machines
+
+extension ManifestProfile {
+    package var ownAbilities: ProfileAbilities {
+        var abilities = ProfileAbilities()
+        abilities.schema = manifest.version
+        abilities.hostsDuringDrills = hostsDuringDrills
+        if !manifest.buckets.isEmpty { abilities.standIns.append(.buckets) }
+        if manifest.postgresHosts != nil { abilities.standIns.append(.postgres) }
+        if plan.sharedFolder != nil { abilities.standIns.append(.movingVolumes) }
+        abilities.checked = { checked(cache: $0) }
+        abilities.addSurveyInputs = { try addSurveyInputs(to: &$0, withBackupOf: $1) }
+        return abilities
+    }
+}
