@@ -278,8 +278,11 @@ let package = Package(
         tests("Surveys", ["compare-surveys"]),
         tests("Questions", ["Surveys"]),
         tests(
-            "Judges", ["Basics", "Evidence", "Ledger", "Questions", "Runbooks", "Surveys", subprocess, yams],
-            exclude: ["Golden", "Recordings"]),
+            "Judges",
+            [
+                "Basics", "DrillManifest", "Evidence", "Ledger", "Questions", "Runbooks", "Surveys",
+                subprocess, yams,
+            ], exclude: ["Golden", "Recordings"]),
         tests("DNSRules", ["Evidence"]),
         tests("Gate", ["DrillManifest", "Evidence", "Runbooks", "StrictYAML"], exclude: ["Corpus", "Law"]),
         tests("Report", ["Evidence", subprocess, system], exclude: ["Fixtures"]),
