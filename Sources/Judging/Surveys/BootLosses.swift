@@ -11,16 +11,14 @@ package struct BootLosses: Codable, Sendable, Equatable {
 
     init() {}
 
-    /// Finds the services that are missing after a boot, and sorts them into ``late`` and ``neverStarted``.
     init(from running: LabSurvey, to booted: LabSurvey) {
         let missing = Self.missingServices(from: running, to: booted)
         let enabledUnits = running.items(.unit).filter { $0.states.contains(.startsAtBoot) }
         let enabledLabels = Set(enabledUnits.map(\.label))
-        // Units and containers come first. For a port or a server, `shouldStart` looks at the services that this loop
-        // has already put into `neverStarted`.
+        // Units and containers come first, because the result for a port or a server depends on theirs.
         for kind in [LabSurvey.Kind.unit, .timer, .container, .workload, .port, .server] {
             for service in missing where service.kind == kind {
-                if shouldStart(service, enabledUnits: enabledLabels) {
+                if isSetUpToStart(service, enabledUnitLabels: enabledLabels) {
                     late.append(service.label)
                 } else {
                     neverStarted.insert(service.label)
@@ -30,7 +28,6 @@ package struct BootLosses: Codable, Sendable, Equatable {
         late.sort()
     }
 
-    /// Returns the services that ran before the boot and do not run after it.
     private static func missingServices(from running: LabSurvey, to booted: LabSurvey) -> [LabSurvey.Item] {
         let bootedItems = booted.itemsByID
         return running.items.filter { old in
@@ -46,10 +43,7 @@ package struct BootLosses: Codable, Sendable, Equatable {
         }
     }
 
-    /// Whether a service is set up to start at boot.
-    ///
-    /// - Parameter enabledUnits: The labels of the systemd units that start at boot.
-    private func shouldStart(_ service: LabSurvey.Item, enabledUnits: Set<String>) -> Bool {
+    private func isSetUpToStart(_ service: LabSurvey.Item, enabledUnitLabels: Set<String>) -> Bool {
         let place = service.place
         switch service.kind {
         case .unit, .timer:
@@ -57,15 +51,13 @@ package struct BootLosses: Codable, Sendable, Equatable {
         case .container:
             return ["always", "unless-stopped"].contains(service.facts["restart policy"])
         case .port:
-            // A port should open at boot if its systemd unit starts at boot.
             let unit = "\(place): unit \(service.about["unit"] ?? "")"
-            // But a unit such as Docker opens ports for containers. If any container of this machine does not start at
-            // boot, this may be its port, which then stays closed.
+            // A unit such as Docker opens ports for containers. If any container of this machine does not start at boot,
+            // this may be its port, which then stays closed.
             let hasStoppedContainer = neverStarted.contains { $0.hasPrefix("\(place): container") }
-            return enabledUnits.contains(unit) && !hasStoppedContainer
+            return enabledUnitLabels.contains(unit) && !hasStoppedContainer
         default:
-            // A database server or a workload may need any other service on the same machine. So it should start at
-            // boot only if none of those services is in `neverStarted`.
+            // A database server or a workload may need any other service on the same machine.
             let hasStoppedService = neverStarted.contains { $0.hasPrefix("\(place): ") }
             return !hasStoppedService
         }

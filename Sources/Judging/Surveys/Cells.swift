@@ -10,16 +10,13 @@ struct Cells {
     static let empty = null &* prime
     private static let prime: UInt32 = 0x0100_0193
 
-    /// The names of the selected columns, which are the columns that were passed to the initializer.
     let columns: [String]
     /// The numbers of all rows of the table.
     let rows: Range<Int>
     /// The checksums of all cells of the table, row by row.
     private let values: [UInt32]
-    /// The position of each of ``columns`` among all columns of the table.
-    private let offsets: [Int]
-    /// The number of all columns of the table.
-    private let width: Int
+    private let columnOffsets: [Int]
+    private let tableWidth: Int
 
     /// Selects some columns of a table.
     ///
@@ -29,17 +26,17 @@ struct Cells {
         guard let allColumns = table.columns, !allColumns.isEmpty, let cells = table.cells else { return nil }
         self.columns = columns
         values = cells.values
-        width = allColumns.count
-        offsets = columns.compactMap(allColumns.firstIndex)
+        tableWidth = allColumns.count
+        columnOffsets = columns.compactMap(allColumns.firstIndex)
         rows = 0..<cells.values.count / allColumns.count
-        guard offsets.count == columns.count else { return nil }
+        guard columnOffsets.count == columns.count else { return nil }
     }
 
     /// One checksum that combines the cells of a row in all of ``columns``.
     subscript(row: Int) -> UInt32 {
         var checksum: UInt32 = 0
-        for offset in offsets {
-            let cell = values[row * width + offset]
+        for offset in columnOffsets {
+            let cell = values[row * tableWidth + offset]
             checksum = (checksum ^ cell) &* Self.prime
         }
         return checksum

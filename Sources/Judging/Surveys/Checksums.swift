@@ -44,9 +44,7 @@ struct Checksums: Sendable, Hashable {
         return isChance ? 0 : repeats
     }
 
-    /// Whether chance can explain that `repeats` of the added rows have the same checksum as an old row.
-    ///
-    /// The answer is yes if the probability is at least 1 in 10,000.
+    /// Chance counts as the explanation if its probability is at least 1 in 10,000.
     private static func canBeChance(_ repeats: Int, amongAdded addedCount: Int, oldCount: Int) -> Bool {
         let possibleChecksums = 0x1p32
         let expectedRepeats = Double(oldCount) * Double(addedCount) / possibleChecksums
@@ -61,7 +59,6 @@ struct Checksums: Sendable, Hashable {
 }
 
 extension Checksums: Codable {
-    /// Decodes a Base64 string in which every four bytes are one checksum.
     init(from decoder: any Decoder) throws {
         let data = try decoder.singleValueContainer().decode(Data.self)
         values = Array(repeating: 0, count: data.count / 4)

@@ -6,7 +6,7 @@ extension Churn {
         let key: [String]
     }
 
-    /// The parts of one item that change in a quiet run, which is a run of the lab without a fault.
+    /// The parts of one item that change in a quiet run.
     ///
     /// For a text file, ``lastingRows`` and ``replacedRows`` describe lines instead of rows.
     struct Changes: Codable, Sendable, Equatable {
@@ -33,7 +33,6 @@ extension Churn {
 }
 
 extension Churn.Changes {
-    /// Learns which parts of an item have changed between two surveys of a quiet run.
     init(from old: LabSurvey.Item, to new: LabSurvey.Item) {
         let changes = ItemComparison(old: old, new: new).changes
         self.init(aspects: Set(changes.map(\.aspect)))
@@ -41,7 +40,6 @@ extension Churn.Changes {
         if aspects.contains(.rows) { narrowToChangedRows(from: old, to: new) }
     }
 
-    /// Records the changed lines of a file, and marks the file's size as changing.
     private mutating func learnChangedContent(from old: LabSurvey.Item, to new: LabSurvey.Item) {
         aspects.insert(.fact("size"))
         if let oldLines = old.lines, let newLines = new.lines { learnRows(from: oldLines, to: newLines) }
@@ -61,17 +59,13 @@ extension Churn.Changes {
         if !hasFoundUpdatedCells { learnRows(from: oldRows, to: newRows) }
     }
 
-    /// Records which old rows one quiet run has changed or deleted, and which it has left alone.
     private mutating func learnRows(from oldRows: Checksums, to newRows: Checksums) {
         let (unchangedRows, changedRows) = oldRows.split(by: newRows)
-        // If no row has changed, record nothing. All rows are then compared as usual.
         guard !changedRows.values.isEmpty else { return }
         lastingRows = unchangedRows
-        // This set has one element for each quiet run.
         replacedRows = [changedRows]
     }
 
-    /// If a quiet run has deleted rows of a table, records the keys of the rows that have stayed.
     private mutating func learnDeletedRows(of table: TableChanges) {
         guard !table.gone.isEmpty else { return }
         let key = table.key
@@ -79,7 +73,6 @@ extension Churn.Changes {
         lastingKeys = [key.columns: key.checksums(of: keptRows)]
     }
 
-    /// Records the cells that a quiet run has updated, each by its column and the key of its row.
     private mutating func learnUpdatedCells(of table: TableChanges) {
         guard !table.updated.isEmpty else { return }
         let key = table.key

@@ -14,7 +14,6 @@ package struct Churn: Codable, Sendable, Equatable {
         /// The files in ``staying`` that nothing has written to.
         var untouched: Set<String>
 
-        /// Combines two quiet runs by keeping only the files that both list.
         fileprivate func intersection(_ other: Motion) -> Motion {
             Motion(
                 staying: staying.intersection(other.staying),
@@ -42,10 +41,9 @@ package struct Churn: Codable, Sendable, Equatable {
     /// The services that are missing after a boot of the healthy lab.
     package private(set) var boot = BootLosses()
 
-    /// Creates an empty value, with which nothing is left out of a comparison.
     package init() {}
 
-    /// Learns from two surveys of a quiet run, which is a run without a fault.
+    /// Learns from two surveys of a quiet run.
     package init(from first: LabSurvey, to second: LabSurvey) {
         let earlier = first.itemsByID
         let later = second.itemsByID
@@ -73,7 +71,6 @@ package struct Churn: Codable, Sendable, Equatable {
         boot = losses
     }
 
-    /// Records the items that are new, and those that have gained rows, keys or commits.
     private mutating func learnAddedAndGrownItems(
         from earlier: [String: LabSurvey.Item], to later: [String: LabSurvey.Item]
     ) {
@@ -82,16 +79,13 @@ package struct Churn: Codable, Sendable, Equatable {
         grown = Set(grownItems.keys)
     }
 
-    /// Records what a quiet run has changed in the files that Debian packages have installed.
     private mutating func learnChangedPackageFiles(in survey: LabSurvey) {
         for finding in survey.items.flatMap(\.packageFindings) {
             changes[finding.item.id] = Changes(aspects: Set(finding.changes.map(\.aspect)))
         }
     }
 
-    /// Records what a quiet run has changed in one item.
-    ///
-    /// For a cache or a backup, it records only which files were written, because their content is never compared.
+    /// The content of a cache or a backup is never compared, so only the written files are recorded for it.
     private mutating func learnChanges(of id: String, from old: LabSurvey.Item, to new: LabSurvey.Item) {
         if !old.looksLikeCacheOrBackup {
             let itemChanges = Changes(from: old, to: new)
@@ -102,9 +96,6 @@ package struct Churn: Codable, Sendable, Equatable {
         }
     }
 
-    /// Records the surviving items of each family that has lost an item.
-    ///
-    /// A family is, for example, the files of one folder.
     private mutating func learnLastingNames(of items: [LabSurvey.Item], isGone: (LabSurvey.Item) -> Bool) {
         for (family, members) in Dictionary(grouping: items, by: \.family) {
             guard members.contains(where: isGone) else { continue }
@@ -113,9 +104,6 @@ package struct Churn: Codable, Sendable, Equatable {
         }
     }
 
-    /// If a quiet run has written to a file or a folder, records which files it did not replace or edit.
-    ///
-    /// The two traces are the file system's metadata of that item, from before and after the run.
     private mutating func learnWrittenFiles(of id: String, from oldTrace: Trace, to newTrace: Trace) {
         let deletedOrReplaced = oldTrace.replaced(by: newTrace)
         let edited = oldTrace.touched(by: newTrace)
@@ -128,15 +116,13 @@ package struct Churn: Codable, Sendable, Equatable {
 
     /// Adds the changes from another quiet run of the same lab; neither order nor repetition matters.
     package mutating func add(_ other: Churn) {
-        // Keep what has changed in either run.
         changes.merge(other.changes) { existing, new in existing.adding(new) }
-        // `lastingNames` and `motions` list what a run has left alone. Keep only what both runs have left alone.
+        // Keep only what both runs have left alone.
         lastingNames.merge(other.lastingNames) { existing, new in existing.intersection(new) }
         motions.merge(other.motions) { existing, new in existing.intersection(new) }
-        // Keep what has appeared or grown in either run.
         added.formUnion(other.added)
         if let otherGrown = other.grown { grown = otherGrown.union(grown ?? []) }
-        // `isMeasured` is true or nil, and never false. So this works like "or".
+        // Neither value is ever false, so this works like "or".
         isMeasured = isMeasured ?? other.isMeasured
         boot.add(other.boot)
     }
@@ -146,8 +132,7 @@ package struct Churn: Codable, Sendable, Equatable {
     /// The quiet runs saw only the lab's test data. So a difference in the restored data must not be ignored.
     package mutating func forget(_ restored: RestoredData) {
         for id in restored.ids { changes[id] = nil }
-        // In a folder whose files come and go, a missing file is reported only if it is in `lastingNames`. The loss of
-        // a restored file must always be reported, so add the restored files there.
+        // The loss of a restored file must always be reported, even in a folder whose files come and go.
         for (folder, names) in restored.names { lastingNames[folder]?.formUnion(names) }
     }
 
@@ -158,8 +143,6 @@ package struct Churn: Codable, Sendable, Equatable {
     /// Everything inside a folder that comes and goes counts too.
     func isPassing(_ item: LabSurvey.Item) -> Bool {
         guard !lastingNames.isEmpty else { return false }
-        // If quiet runs have deleted files from the item's folder, only the files that survived them are permanent.
-        // Any other file in that folder is taken to be temporary.
         if let permanentNames = lastingNames[item.family] {
             let isTemporary = !permanentNames.contains(item.name)
             if isTemporary { return true }
@@ -168,7 +151,6 @@ package struct Churn: Codable, Sendable, Equatable {
         return isPassing(folder)
     }
 
-    /// Returns the parent folder of a file or a folder, such as `/srv` for `/srv/a.txt`; nil if it has none.
     private static func folder(around item: LabSurvey.Item) -> LabSurvey.Item? {
         guard item.kind.isInFolder, let slash = item.name.lastIndex(of: "/") else { return nil }
         var folder = item

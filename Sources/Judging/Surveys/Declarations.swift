@@ -8,7 +8,6 @@ package struct Declarations: Sendable {
 
     package init(patterns: [String]) { self.patterns = patterns }
 
-    /// The patterns that match a label.
     package func matching(_ label: String) -> [String] { patterns.filter { Self.matches($0, label) } }
 
     /// The patterns that match an item's label, or the label of a database or a folder that contains the item.

@@ -5,7 +5,6 @@ extension Impact {
     /// A log, a cache or a backup that has lost files.
     struct Loss {
         let finding: SurveyComparison.ItemFinding
-        /// Whether the loss fails the case, instead of only causing a warning.
         let failsCase: Bool
 
         fileprivate init(of item: LabSurvey.Item, _ change: ItemChange, failsCase: Bool) {
@@ -35,9 +34,6 @@ extension Impact {
         }
     }
 
-    /// Returns what a log or a cache has lost, or nil if it has lost nothing.
-    ///
-    /// Such a loss only causes a warning.
     private func loss(inCache cache: LabSurvey.Item) -> Loss? {
         if isEmptiedFile(cache) {
             return Loss(of: cache, .otherFact("size", was: "above 0", now: "0"), failsCase: false)
@@ -49,18 +45,13 @@ extension Impact {
         return loss(of: missingNames.intersection(stayingInQuietRuns), in: cache, failsCase: false)
     }
 
-    /// Whether a log or a cache is a single file that had content, and is empty now.
     private func isEmptiedFile(_ cache: LabSurvey.Item) -> Bool {
         guard cache.kind == .file else { return false }
-        // For a single file, `trace.files` has one entry if the file has content, and none if the file is empty.
         let hadContent = cache.trace?.files?.isEmpty == false
         let isEmptyNow = last[cache.id]?.trace?.files?.isEmpty == true
         return hadContent && isEmptyNow
     }
 
-    /// Returns a failure if the section has deleted files of a backup, or else a warning if the fault has.
-    ///
-    /// The result is nil if there is nothing to report.
     private func loss(inBackup backup: LabSurvey.Item) -> Loss? {
         let oldNames = backup.trace?.names ?? []
         let namesAfterRecovery = fileNames(of: backup, in: last)
@@ -78,7 +69,6 @@ extension Impact {
         return loss(of: lostInFault, in: backup, failsCase: false)
     }
 
-    /// Describes the loss of some files of an item, or returns nil if there are no such files.
     private func loss(of lostNames: Set<String>, in item: LabSurvey.Item, failsCase: Bool) -> Loss? {
         guard !lostNames.isEmpty else { return nil }
         guard last[item.id] != nil else { return Loss(of: item, .gone, failsCase: failsCase) }
@@ -95,8 +85,6 @@ extension Impact {
         survey[item.id]?.trace?.names ?? []
     }
 
-    /// Returns the names of the files that an item still contained just after the fault.
-    ///
     /// If the item could not be read at that time, the result assumes that the fault has deleted no file.
     private func fileNamesAfterFault(of item: LabSurvey.Item) -> Set<String> {
         if isOnDestroyedMachine(item) { return [] }
@@ -133,7 +121,6 @@ extension Impact {
         return losses
     }
 
-    /// Whether a file was created after the first survey, still existed just before the fault, and is gone now.
     private func isNewFileThatWasLost(_ item: LabSurvey.Item) -> Bool {
         let isOrdinaryFile =
             [.file, .repository].contains(item.kind) && !item.looksLikeCacheOrBackup

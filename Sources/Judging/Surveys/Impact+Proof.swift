@@ -51,7 +51,6 @@ extension Impact {
         return hasData ? [] : hitStores.map(\.label)
     }
 
-    /// Whether an item shows that its database, volume or folder is not empty.
     private static func containsData(_ item: LabSurvey.Item) -> Bool {
         if item.looksLikeCacheOrBackup || item.isConfiguration { return false }
         let hasRowsOrFiles = (item.count ?? 0) > 0

@@ -12,15 +12,8 @@ struct Impact {
     let afterFault: [String: LabSurvey.Item]
     /// The items of the survey after the recovery, by their ids.
     let last: [String: LabSurvey.Item]
-    /// The labels of the servers whose data files the case has deleted, replaced or overwritten.
-    private var hitServers: Set<String> = []
+    private var hitServerLabels: Set<String> = []
 
-    /// Prepares to judge one case.
-    ///
-    /// - Parameters:
-    ///   - first: The items of the survey before the fault, by their ids.
-    ///   - last: The items of the survey after the recovery, by their ids.
-    ///   - churn: The changes that a healthy lab makes by itself.
     init(
         of history: CaseHistory, from first: [String: LabSurvey.Item], to last: [String: LabSurvey.Item],
         churn: Churn
@@ -32,14 +25,12 @@ struct Impact {
         beforeFault = history.beforeFault.itemsByID
         afterFault = history.afterFault.itemsByID
         let damagedDataFiles = first.values.filter { item in item.isRewrittenByProgram && hasHit(item) }
-        hitServers = Set(damagedDataFiles.compactMap(\.server))
+        hitServerLabels = Set(damagedDataFiles.compactMap(\.server))
     }
 
-    /// Whether the case has deleted, replaced or overwritten an item.
-    ///
     /// A table has no file metadata, so it counts as hit if its server or database was hit.
     func hasHit(_ item: LabSurvey.Item) -> Bool {
-        if item.kind == .server { return hitServers.contains(item.label) || isOnDestroyedMachine(item) }
+        if item.kind == .server { return hitServerLabels.contains(item.label) || isOnDestroyedMachine(item) }
         if let oldTrace = traceBeforeFault(of: item) {
             return wasHitByFault(item) || looksHitAfterRecovery(item, comparedWith: oldTrace)
         }
@@ -47,9 +38,6 @@ struct Impact {
         return hasHit(parent)
     }
 
-    /// Whether the survey after the recovery shows that a file or a folder was deleted, replaced or overwritten.
-    ///
-    /// - Parameter oldTrace: The item's metadata before the fault.
     private func looksHitAfterRecovery(_ item: LabSurvey.Item, comparedWith oldTrace: Trace) -> Bool {
         guard let newTrace = last[item.id]?.trace else { return true }
         if isReplaced(item, from: oldTrace, to: newTrace) { return true }
@@ -67,7 +55,6 @@ struct Impact {
     func isSurelyHit(_ item: LabSurvey.Item) -> Bool {
         if item.kind == .server { return hasHit(item) }
         if wasHitByFault(item) { return true }
-        // A table has no file metadata, so it counts as hit if its server or database was hit.
         guard !item.hasFileMetadata, let parent = serverOrParent(of: item) else { return false }
         return isSurelyHit(parent)
     }
@@ -80,7 +67,6 @@ struct Impact {
         return !folder.looksLikeCacheOrBackup
     }
 
-    /// Whether an item also disappears in a lab without a fault.
     func alsoDisappearsInQuietRuns(_ item: LabSurvey.Item) -> Bool {
         if churn.isPassing(item) { return true }
         // Some services do not start at boot, so any reboot makes them disappear.
@@ -96,15 +82,11 @@ struct Impact {
         return mask
     }
 
-    /// Whether a file outside the data folders was being written before the fault, like a log.
     private func isBusyNonDataFile(_ item: LabSurvey.Item) -> Bool {
         guard item.isOutsideDataFolders, item.kind == .file else { return false }
         return item.trace?.isOpen == true || hasChangedBeforeFault(item)
     }
 
-    /// Whether the old lines of a busy file, such as a log, should be looked for after the recovery.
-    ///
-    /// - Parameter file: A file that a program was already writing before the fault.
     private func canCompareLines(of file: LabSurvey.Item) -> Bool {
         let changesInQuietRuns = churn.changes[file.id]?.aspects.contains(.content) == true
         let hasQuietRuns = churn.isMeasured == true
@@ -116,7 +98,6 @@ struct Impact {
         return isWrittenSinceFault
     }
 
-    /// The ids of the files and folders that the fault has destroyed.
     var destroyedIDs: Set<String> {
         let destroyed = first.filter { id, item in wasDestroyed(item, id: id) }
         return Set(destroyed.keys)
@@ -130,17 +111,14 @@ struct Impact {
         let newTrace = afterFault[id]?.trace
         guard oldTrace != newTrace, !item.looksLikeCacheOrBackup, wasHitByFault(item) else { return false }
         if isOnDestroyedMachine(item) { return true }
-        // An item without metadata after the fault was deleted.
         guard let newTrace else { return true }
         return hasLostMostFiles(item, id: id, from: oldTrace, to: newTrace)
     }
 
-    /// Whether a damaged item has lost more than half of its files.
     private func hasLostMostFiles(
         _ item: LabSurvey.Item, id: String, from oldTrace: Trace, to newTrace: Trace
     ) -> Bool {
-        // For a very large folder, the survey only counts the files, so compare the counts.
-        // This does not work for a repository, whose `count` is the number of commits.
+        // The survey only counts the files of a very large folder. A repository is left out, because it counts commits.
         if let oldCount = item.count, item.kind != .repository {
             let newCount = afterFault[id]?.count ?? 0
             return 2 * newCount < oldCount
@@ -151,21 +129,16 @@ struct Impact {
         return 2 * lostFiles.count > oldFiles.count
     }
 
-    /// Whether the fault deleted, replaced or overwrote an item before the section began.
-    ///
-    /// It compares the item's file metadata just before and just after the fault.
     private func wasHitByFault(_ item: LabSurvey.Item) -> Bool {
         if isOnDestroyedMachine(item) { return true }
         guard let oldTrace = traceBeforeFault(of: item) else { return false }
         let wasReadAfterFault = hasAnswered(for: item, in: afterFault)
         guard wasReadAfterFault else { return false }
-        // If the item has no metadata after the fault, the fault has deleted it.
         guard let newTrace = afterFault[item.id]?.trace else { return true }
         return oldTrace.isCutDown(in: newTrace) || isReplaced(item, from: oldTrace, to: newTrace)
             || isWrittenUnexpectedly(item, from: oldTrace, to: newTrace)
     }
 
-    /// Whether something has written to an item where a healthy lab does not write.
     private func isWrittenUnexpectedly(_ item: LabSurvey.Item, from oldTrace: Trace, to newTrace: Trace)
         -> Bool
     {
@@ -173,11 +146,6 @@ struct Impact {
         return oldTrace.written != newTrace.written && !isWrittenByItself(item)
     }
 
-    /// Whether the fault has changed a normally idle file, such as `PG_VERSION` in PostgreSQL's folder.
-    ///
-    /// - Parameters:
-    ///   - oldTrace: The folder's metadata just before the fault.
-    ///   - newTrace: The folder's metadata just after the fault.
     private func hasChangedIdleFile(in item: LabSurvey.Item, from oldTrace: Trace, to newTrace: Trace) -> Bool
     {
         let changedFiles = oldTrace.touched(by: newTrace)
@@ -216,8 +184,7 @@ struct Impact {
         let wasReadBeforeFault = hasAnswered(for: item, in: beforeFault)
         guard wasReadBeforeFault else { return false }
         guard let laterTrace = beforeFault[item.id]?.trace else { return true }
-        // Prefer the modification time. `written` is the file's ctime, which also changes when a backup only creates a
-        // hard link to the file.
+        // Prefer the modification time, because the ctime also changes when a backup only creates a hard link to the file.
         if firstTrace.modified != nil { return laterTrace.modified != firstTrace.modified }
         return laterTrace.written != firstTrace.written
     }
@@ -253,12 +220,10 @@ struct Impact {
         }
     }
 
-    /// Whether the fault has destroyed the disks of the machine that an item is on.
     func isOnDestroyedMachine(_ item: LabSurvey.Item) -> Bool {
         history.destroyed.contains(machine(of: item))
     }
 
-    /// Whether the machine of an item has booted between the two surveys.
     func hasBooted(under item: LabSurvey.Item) -> Bool {
         let id = machineID(of: item)
         return first[id]?.about["boot"] != last[id]?.about["boot"]
@@ -281,9 +246,6 @@ struct Impact {
         traces[machineID(of: item)] != nil && !wasVolumeOnlyUnmounted(of: item, in: traces)
     }
 
-    /// Whether an item's Kubernetes volume still existed at some moment, although the survey did not find it then.
-    ///
-    /// - Parameter foundItems: The items that the survey found at that moment, such as ``afterFault``.
     private func wasVolumeOnlyUnmounted(of item: LabSurvey.Item, in foundItems: [String: LabSurvey.Item])
         -> Bool
     {
@@ -296,7 +258,6 @@ struct Impact {
         return wasNotFound && isSameVolumeAfterRecovery
     }
 
-    /// Returns the file metadata of an item from just before the fault, or else from the first survey.
     private func traceBeforeFault(of item: LabSurvey.Item) -> Trace? {
         beforeFault[item.id]?.trace ?? item.trace
     }

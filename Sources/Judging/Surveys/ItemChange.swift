@@ -91,12 +91,10 @@ package enum ItemChange: Sendable, Equatable {
 
     /// How severe a change is; sorting puts the most severe first.
     enum Gravity: Comparable {
-        /// Data or a service is missing.
         case loss
         /// The item exists but is damaged, such as a table without its index.
         case damage
         case otherContent
-        /// A property such as the owner or the mode has changed.
         case otherSetting
     }
 

@@ -10,9 +10,6 @@ struct ItemComparison {
     /// The comparison of a text file's lines; nil unless the file has changed and is allowed to change, like a log.
     private(set) var lines: RowComparison?
 
-    /// Compares one item of an earlier survey with the same item of a later survey.
-    ///
-    /// - Parameter ignoring: The parts of the item that may differ, such as those that change by themselves.
     init(old: LabSurvey.Item, new: LabSurvey.Item, ignoring: Churn.Changes = .init()) {
         self.old = old
         self.new = new
@@ -38,7 +35,6 @@ struct ItemComparison {
         return alsoIgnoring(changingColumns.map { Aspect.column($0.name) })
     }
 
-    /// All changes of the item, except for those that ``ignoring`` leaves out.
     var changes: [ItemChange] {
         var allChanges: [ItemChange] = []
         if let lostRows { allChanges.append(lostRows) }
@@ -73,7 +69,6 @@ struct ItemComparison {
     /// Whether the item was too large for its content to be read, in either survey.
     var isOnlyCounted: Bool { old.isOnlyCounted || new.isOnlyCounted }
 
-    /// Whether either survey has not read all of the item's content.
     var isReadOnlyInPart: Bool { old.doubt != nil || new.doubt != nil || isOnlyCounted }
 
     /// The reason why this comparison cannot prove that the item is restored; nil if it can.
@@ -88,18 +83,14 @@ struct ItemComparison {
     /// Lines that change by themselves are not compared. If most lines of a file are like that, the rest proves
     /// nothing.
     var showsContent: Bool {
-        // An item such as a database's folder is compared as a whole, by one digest.
         if old.isRewrittenByProgram {
             return old.about["digest"] != nil && old.about["digest"] == new.about["digest"]
         }
         guard let lines, let oldLineCount = old.lines?.values.count else {
             return old.facts["content"] == new.facts["content"]
         }
-        // Lines that change by themselves were skipped. At most half of all lines may be skipped, or at most `fewLines`
-        // if that is more.
         let skippedLines = lines.masked
         let comparedLines = oldLineCount - skippedLines
-        // If no line was compared, no skipped line is allowed.
         let mostSkippedLines = comparedLines > 0 ? max(comparedLines, Self.fewLines) : 0
         return lines.lost == 0 && skippedLines <= mostSkippedLines
     }
@@ -145,7 +136,6 @@ struct ItemComparison {
         return partChanges
     }
 
-    /// Reports `count` lines of this file as missing or different.
     private func otherLines(_ count: Int) -> ItemChange {
         .otherLines(
             count, had: old.lines?.values.count ?? 0, has: new.lines?.values.count ?? 0,

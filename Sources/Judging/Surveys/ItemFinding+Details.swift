@@ -25,18 +25,12 @@ extension [SurveyComparison.ItemFinding] {
 }
 
 extension SurveyComparison.ItemFinding {
-    /// Returns how serious it is to lose this item.
-    ///
-    /// A deleted folder is worth as much as its most valuable file.
-    ///
-    /// - Parameter itemsByTopFolder: The items of the first survey, by the id of their top folder, such as `/srv/app`.
     fileprivate func worthOfLoss(itemsByTopFolder: [String?: [LabSurvey.Item]]) -> LabSurvey.Worth {
         let isDeletedFolder = item.isFolderOfSeparateItems && changes == [.gone]
         guard isDeletedFolder else { return item.worth }
         let topFolderID = item.parentID ?? item.id
         let lostItems = itemsByTopFolder[topFolderID, default: []].filter { $0.name.isAt(item.name) }
-        // Leave out subfolders, because their files are in the list too. Keep a folder that a program rewrites, such as
-        // a database's folder, because the survey does not list its files separately.
+        // The files of subfolders are in the list too. Only those of a folder that a program rewrites are not.
         let lostFiles = lostItems.filter { $0.kind != .folder || $0.isRewrittenByProgram }
         if lostFiles.contains(where: { $0.worth == .key }) { return .key }
         if lostFiles.contains(where: { $0.worth == .data }) { return .data }

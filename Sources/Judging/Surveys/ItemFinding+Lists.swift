@@ -1,4 +1,3 @@
-/// This extension orders and summarizes a list of findings for the user.
 extension [SurveyComparison.ItemFinding] {
     /// The findings, with the most important first.
     ///
@@ -49,7 +48,6 @@ extension [SurveyComparison.ItemFinding] {
     }
 }
 
-/// A group of similar findings, such as all tables that have lost rows.
 private struct FindingCategory: Hashable {
     let kind: LabSurvey.Kind
     let aspect: Aspect?
@@ -65,6 +63,5 @@ extension SurveyComparison.ItemFinding {
         }
     }
 
-    /// Whether a private key is gone or has other content.
     fileprivate var isOfLostKey: Bool { worth == .key && gravity <= .otherContent }
 }

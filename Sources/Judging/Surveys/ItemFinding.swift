@@ -62,7 +62,6 @@ extension SurveyComparison {
             return "\(item.label) \(description)\(parent)\(remark)"
         }
 
-        /// The end of ``words``, which names the service's new machine or the changed settings.
         private var remark: String {
             if let newHome { return " (it has moved to \(newHome))" }
             return settings.isEmpty ? "" : " (settings: \(settings.inWords))"
@@ -107,7 +106,7 @@ extension SurveyComparison {
         ///
         /// - Parameter named: The paths that the commands of the runbook's section mention; nil if unknown.
         package func isFinal(named: Targets?) -> Bool {
-            // `paths[""]` holds the paths that apply to any machine.
+            // The empty key stands for any machine.
             let isNamedBySection = named?.paths[""]?.contains(item.name) == true
             let isEditedBySection = item.kind == .file && item.isConfiguration && isNamedBySection
             let hasBrokenSafeguard = lapse != nil
@@ -117,7 +116,6 @@ extension SurveyComparison {
                 || isHidden
         }
 
-        /// Whether the data is still stored, but a workload no longer sees it.
         var isHidden: Bool { if case .hidden = changes.first { true } else { false } }
 
         /// Whether only rows, keys or lines differ.

@@ -96,11 +96,9 @@ extension LabSurvey {
         ///
         /// A later survey must find the same hashes.
         var parts: [String: String] = [:]
-        /// The names of those ``facts``, ``states`` and ``parts`` that older versions of the manifest's format do not
-        /// check.
+        /// The names of those ``facts``, ``states`` and ``parts`` that fail a case only with `schema: 4` or later.
         ///
-        /// An example is a key inside a Vault secret. Changing one fails a case only if the manifest says `schema: 4`
-        /// or later.
+        /// An example is a key inside a Vault secret.
         var extras: [String]?
         /// A number that must not decrease, such as the value of a sequence.
         package var position: Int?
@@ -148,10 +146,9 @@ extension LabSurvey {
         /// as data, whatever its name is.
         var looksLike: Name?
         var worth = Worth.data
-        /// Whether older versions of the manifest's format do not check this item.
+        /// Whether a change of this item fails a case only with `schema: 4` or later.
         ///
-        /// An example is a file outside all volumes and `data` folders. Changing it fails a case only if the manifest
-        /// says `schema: 4` or later.
+        /// An example is a file outside all volumes and `data` folders.
         package var isExtra = false
 
         // The following properties are filled only when a change is rehearsed.
@@ -180,10 +177,6 @@ extension LabSurvey {
         var isCopy: Bool?
 
         /// Creates an item that has no details yet, such as `Item(.table, "payments", in: "db")`.
-        ///
-        /// - Parameters:
-        ///   - place: The name of a machine, or `kubernetes` or `vault`.
-        ///   - states: The things that the item does, such as `runs`.
         package init(_ kind: Kind, _ name: String, in place: String, states: [State] = []) {
             self.kind = kind
             self.name = name
@@ -207,16 +200,13 @@ extension LabSurvey {
             return "\(place): folder \(name[..<slash]) in \(within)"
         }
 
-        /// Whether the item's name suggests a log, a cache or a backup.
         var looksLikeCacheOrBackup: Bool { looksLike != nil }
 
-        /// Whether this is a file or a folder that a program rewrites by itself, as a database does with its data folder.
         var isRewrittenByProgram: Bool { isWhole }
 
         /// Whether this file or folder is neither in a volume nor in a folder that the manifest lists under `data`.
         var isOutsideDataFolders: Bool { isExtra }
 
-        /// Whether the survey has read the file system's metadata of this item, as it does for files and folders.
         var hasFileMetadata: Bool { trace != nil }
 
         /// Whether this is a folder whose files are surveyed one by one.
@@ -224,7 +214,6 @@ extension LabSurvey {
         /// A database's data folder is surveyed as a whole. In a very large folder, the files are only counted.
         var isFolderOfSeparateItems: Bool { kind == .folder && !isRewrittenByProgram && count == nil }
 
-        /// Whether this is a file or a folder in which a server keeps its data.
         func isDataFile(of server: Item) -> Bool { isRewrittenByProgram && self.server == server.label }
 
         /// Whether this item is a server whose data is read with a dump command.

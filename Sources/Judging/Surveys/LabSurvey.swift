@@ -67,12 +67,10 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
-    /// Whether a machine has booted between this survey and a later one.
     package func hasBooted(by later: LabSurvey) -> Bool { machineBootIDs != later.machineBootIDs }
 
     private var machineBootIDs: Set<String?> { Set(items(.machine).map { $0.about["boot"] }) }
 
-    /// Returns the items of one kind.
     package func items(_ kind: Kind) -> [Item] { items.filter { $0.kind == kind } }
 
     /// Adds the data that the survey could not reach to ``unread``.
@@ -83,7 +81,6 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         markServersWithoutReaderAsUnread()
     }
 
-    /// Records each Kubernetes claim whose volume could not be read, because no machine has mounted it.
     private mutating func markUnmountedClaimsAsUnread() {
         let volumeNames = Set(items(.volume).map(\.name))
         for (index, claim) in items.enumerated() where claim.kind == .claim {
@@ -97,7 +94,6 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
-    /// Adds MongoDB, Vault or OpenBao to ``unread`` if its port is open but its data was not read.
     private mutating func markServersWithoutReaderAsUnread() {
         var reasonsByProgram = ["mongod": "the survey has no reader for it"]
         let isVaultRead = items(.server).contains { $0.place == "vault" }
@@ -131,7 +127,6 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
-    /// Whether `item` may be missing from this survey only because the survey failed to read something.
     private func mayHide(_ item: Item, failure: Unread) -> Bool {
         guard failure.place == item.place else { return false }
         let affectedKinds = failure.kinds

@@ -5,7 +5,6 @@ package enum MaskLimit {
     /// So a small table of counters passes, even if all its rows change.
     package static let few = 20
 
-    /// Whether `count` is more than half of `total`, and also more than ``few``.
     static func isExceeded(by count: Int, of total: Int) -> Bool { count > max(total / 2, few) }
 }
 
@@ -15,14 +14,11 @@ package enum MaskLimit {
 struct Masked: Sendable, Equatable {
     private let count: Int
     private let total: Int
-    /// The noun for the counted things, such as `row` or `file`.
     private let member: String
     /// The columns whose cells differ; empty if whole rows or files differ.
     let columns: [String]
 
-    /// Creates the complaint that too many rows or files were ignored: `count` of `total`.
-    ///
-    /// It returns nil if `count` is within the ``MaskLimit``, because there is then nothing to complain about.
+    /// Returns nil if `count` is within the ``MaskLimit``.
     ///
     /// - Parameter member: The noun for the counted things, such as `row` or `file`.
     init?(_ count: Int, of total: Int, _ member: String, in columns: [String] = []) {
@@ -87,7 +83,6 @@ extension Impact {
         return findings.filter { reportedIDs.isDisjoint(with: folderIDs(around: $0.item)) }
     }
 
-    /// Whether `file` is a temporary file that the fault has damaged, and that should be restored but is not.
     private func isDamagedTemporaryFile(_ file: LabSurvey.Item) -> Bool {
         let contentAfterRecovery = last[file.id]?.facts["content"]
         let isRestored = contentAfterRecovery == file.facts["content"]
@@ -100,7 +95,6 @@ extension Impact {
         return wasDamagedByFault
     }
 
-    /// Maps each folder's id to the number of `files` in that folder and its subfolders.
     private func countByFolder(_ files: [LabSurvey.Item]) -> [String: Int] {
         var counts: [String: Int] = [:]
         for file in files {
@@ -109,7 +103,6 @@ extension Impact {
         return counts
     }
 
-    /// Returns the ids of all folders that contain an item, the nearest first.
     private func folderIDs(around item: LabSurvey.Item) -> [String] {
         var ids: [String] = []
         var current = item
@@ -120,7 +113,6 @@ extension Impact {
         return ids
     }
 
-    /// Returns the folder or volume around `item`, or nil if there is none.
     private func enclosingFolder(of item: LabSurvey.Item) -> LabSurvey.Item? {
         if let id = item.folderID, let folder = first[id] { return folder }
         guard let id = item.parentID else { return nil }

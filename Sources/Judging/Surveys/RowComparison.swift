@@ -7,7 +7,6 @@ struct RowComparison {
         let changed: Int
         let limit: Int
 
-        /// Returns the note that tells the user why the changed rows of an item were accepted.
         func words(for item: LabSurvey.Item) -> String {
             let label = column.map { item.label(of: .column($0)) } ?? item.label
             let members = item.isJSON == true ? "values" : "\(item.kind.member)s"
@@ -20,7 +19,6 @@ struct RowComparison {
     struct Rewrite: Sendable, Equatable {
         let rows: Int
         let columns: [String]
-        /// The number of the table's rows that are gone.
         let missingRows: Int
     }
 
@@ -41,8 +39,6 @@ struct RowComparison {
     /// Compares two lists that have one checksum for each row.
     ///
     /// An updated row has a new checksum. So it looks like one row that is gone and another row that is new.
-    ///
-    /// - Parameter churn: The rows that change by themselves, which do not count as lost.
     init(from oldRows: Checksums, to newRows: Checksums, ignoring churn: Churn.Changes) {
         let comparedRows = churn.lastingRows?.shared(with: oldRows) ?? oldRows
         lost = comparedRows.count(missingFrom: newRows)
@@ -65,8 +61,8 @@ struct RowComparison {
         from oldRows: Checksums, to newRows: Checksums, _ churn: Churn.Changes
     ) -> Allowance? {
         guard let replacedRows = churn.replacedRows else { return nil }
-        // `replacedRows` comes from several surveys. A row with a counter has a different checksum in each survey, and
-        // would look like many rows. So use only those of its checksums that `oldRows` also has.
+        // A row with a counter has a different checksum in each survey, and would look like many rows. So use only the
+        // checksums that the old rows have.
         let changedInQuietRuns = RowsChangedInQuietRuns(replacedRows.map { $0.shared(with: oldRows) })
         guard changedInQuietRuns.differEachTime else { return nil }
         let changedCount = oldRows.count(missingFrom: newRows)
@@ -89,9 +85,7 @@ struct RowComparison {
         if hasDifferentRows { countLostRows(of: old, changes: changes, in: comparedColumns, churn) }
     }
 
-    /// Corrects ``lost`` by comparing a table's single cells, and records which rows and columns were updated.
-    ///
-    /// Before this call, ``lost`` is the result of comparing whole rows.
+    /// Corrects ``lost``, the result of comparing whole rows, by comparing single cells.
     private mutating func countLostRows(
         of table: LabSurvey.Item, changes: TableChanges, in comparedColumns: [String], _ churn: Churn.Changes
     ) {
@@ -110,9 +104,6 @@ struct RowComparison {
         if missingCount == 0 { columns = updates.columns }
     }
 
-    /// Returns the updated rows and columns, without the updates that also happen in quiet runs.
-    ///
-    /// - Parameter temporaryRows: The indices of the rows that come and go by themselves.
     private mutating func unexplainedUpdates(
         _ changes: TableChanges, of table: LabSurvey.Item, in comparedColumns: [String],
         except temporaryRows: Set<Int>, _ churn: Churn.Changes
@@ -129,8 +120,6 @@ struct RowComparison {
     }
 
     /// Returns the indices of the rows that quiet runs delete by themselves, such as expired sessions.
-    ///
-    /// `churn.lastingKeys` lists the keys of the rows that survived all quiet runs. Every other row is temporary.
     private static func temporaryRows(of table: LabSurvey.Item, _ churn: Churn.Changes) -> Set<Int> {
         var rows: Set<Int> = []
         for (keyColumns, checksums) in churn.lastingKeys ?? [:] {
@@ -141,10 +130,10 @@ struct RowComparison {
         return rows
     }
 
-    /// Returns those `updatedRows` whose change in `column` is not normal for a healthy lab.
+    /// A change is normal if quiet runs update the same cell.
     ///
-    /// A change is normal if quiet runs update the same cell. If quiet runs update different rows each time, a limited
-    /// number of changes is normal in any rows. This function then adds that limit to ``allowances``.
+    /// If quiet runs update different rows each time, a limited number of changes is normal in any rows. That limit is
+    /// then added to ``allowances``.
     private mutating func unexplainedRows(
         _ updatedRows: [Int], in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes
     ) -> [Int] {
@@ -167,7 +156,6 @@ struct RowComparison {
 
 /// The rows in which quiet runs have updated one column, such as `last_login`.
 private struct QuietUpdates {
-    /// The table's cells in the columns that identify a row, such as `id`.
     let key: Cells
     let changedRows: RowsChangedInQuietRuns
 
@@ -185,16 +173,13 @@ private struct QuietUpdates {
         return updatesByKey
     }
 
-    /// Whether a quiet run has updated the row at this index.
     func includes(_ row: Int) -> Bool { changedRows.all.contains(key[row]) }
 
-    /// Returns permission for `changedCount` rows to differ, if quiet runs update about as many rows at random.
     func allowance(for changedCount: Int) -> RowComparison.Allowance? {
         guard areRandom else { return nil }
         return changedRows.allowance(for: changedCount, among: key.rows.count)
     }
 
-    /// Whether quiet runs seem to update rows at random.
     private var areRandom: Bool {
         changedRows.differEachTime || changedRows.keepGrowing || includeUnknownRows
     }
@@ -208,16 +193,14 @@ private struct QuietUpdates {
     }
 }
 
-/// The checksums of the rows that have changed in quiet runs.
 private struct RowsChangedInQuietRuns {
-    /// The number of rows added to each estimate as a safety margin, because estimates from few rows are inexact.
-    private static let slack = 3
+    /// A margin that is added to each estimate, because estimates from few rows are inexact.
+    private static let marginRows = 3
 
-    /// The different sets of changed rows that the surveys have found, the smallest set first.
+    /// The smallest set comes first.
     private let changedSets: [Set<UInt32>]
     let all: Set<UInt32>
 
-    /// Takes one list of changed rows from each survey of a quiet run.
     init(_ checksumLists: [Checksums]) {
         let distinctSets = Set(checksumLists.map { Set($0.values) })
         changedSets = distinctSets.filter { !$0.isEmpty }.sorted { $0.count < $1.count }
@@ -239,7 +222,6 @@ private struct RowsChangedInQuietRuns {
     /// differ only in a row that changes at boot.
     var keepGrowing: Bool { changedSets.count > 2 }
 
-    /// Returns permission for `changed` of `total` rows to differ; nil if that is far more than quiet runs change.
     func allowance(for changed: Int, among total: Int) -> RowComparison.Allowance? {
         guard let limit = limit(among: total), changed <= limit else { return nil }
         return RowComparison.Allowance(changed: changed, limit: limit)
@@ -250,10 +232,9 @@ private struct RowsChangedInQuietRuns {
     /// By chance, a case may change more rows than a quiet run did. So the limit is generous: it is about the number
     /// of rows that would have changed after two quiet runs, one after the other.
     private func limit(among total: Int) -> Int? {
-        // The last set is the largest.
         guard let changedInOneRun = changedSets.last?.count else { return nil }
         let estimate =
-            changedInOneRun + furtherRowsInSecondRun(after: changedInOneRun, among: total) + Self.slack
+            changedInOneRun + furtherRowsInSecondRun(after: changedInOneRun, among: total) + Self.marginRows
         // Never allow all rows to differ, since that would hide a total loss. The exception is a table in which a quiet
         // run has changed every row.
         let highestLimit = max(changedInOneRun, total - 1)

@@ -27,7 +27,7 @@ extension SurveyComparison {
             let detail = hasReader ? "by its reader" : "by its files"
             candidates.append(Account(subject: item.subject, state: .back, detail: detail))
         }
-        // Keep only the first result for each server, database or folder. It is the worst, because of the order above.
+        // The first result for each subject is the worst, because of the order above.
         var subjects: Set<String> = []
         return candidates.filter { subjects.insert($0.subject).inserted }
     }
@@ -62,6 +62,5 @@ extension SurveyComparison.ItemFinding {
 }
 
 extension LabSurvey.Item {
-    /// The label of the server, the database or the folder under which the report lists this item.
     fileprivate var subject: String { server ?? parentID ?? label }
 }

@@ -27,7 +27,6 @@ extension SurveyComparison {
         return notes.prefix(Self.mostNotes) + ["Begin with these. The report lists all other findings."]
     }
 
-    /// Returns one note that names the first three items, or no note if there are no findings.
     private static func note(on findings: [ItemFinding], _ opening: String) -> [String] {
         guard !findings.isEmpty else { return [] }
         let names = findings.prefix(3).map { "`\($0.item.label)`" }.joined(separator: ", ")
@@ -35,7 +34,6 @@ extension SurveyComparison {
         return ["\(opening) \(names)\(more)."]
     }
 
-    /// Returns one note about the changes that may be intended, or no note if there are none.
     private static func advice(onChanged findings: [ItemFinding]) -> [String] {
         guard let first = findings.first else { return [] }
         // A long list of changes is probably not intended, so no entries for `mayDiffer` are suggested for it.
@@ -54,13 +52,11 @@ extension SurveyComparison {
         ]
     }
 
-    /// Tells the user how to check an item whose restore the survey could not check.
     private func advice(onUnseen finding: ItemFinding) -> String {
         let item = finding.item
         guard item.kind != .machine else {
             return "Run the case again, since the files of \(item.name) could not be read."
         }
-        // A "masked" item was read, but too much of it changes by itself to be compared.
         if case .masked(let masked) = finding.doubt {
             let aspects = masked.columns.isEmpty ? [.content] : masked.columns.map(Aspect.column)
             return
@@ -69,9 +65,6 @@ extension SurveyComparison {
         return adviceToAddBaseline(for: finding)
     }
 
-    /// Advises the user to check an unread item with a `baseline` command.
-    ///
-    /// If a dump of the item has failed, the advice first says so.
     private func adviceToAddBaseline(for finding: ItemFinding) -> String {
         let item = finding.item
         let triedDump = failedDump(for: item)
@@ -85,9 +78,6 @@ extension SurveyComparison {
             + "Then the drill no longer notices if that data is old or empty."
     }
 
-    /// Returns the first failed dump whose paths overlap the item's path.
-    ///
-    /// For example, a dump of `/srv/app` overlaps both `/srv` and `/srv/app/db`.
     private func failedDump(for item: LabSurvey.Item) -> LabSurvey.Unread? {
         for dump in failedDumps where dump.place == item.place {
             for path in dump.paths ?? [] {
@@ -99,11 +89,6 @@ extension SurveyComparison {
         return nil
     }
 
-    /// Returns a template for the manifest's `baseline` entry for the finding's item.
-    ///
-    /// The user must fill in a command that prints the item's data.
-    ///
-    /// - Parameter failedDump: The item's failed dump, if any. It supplies the entry's name and folders.
     private static func baselineEntry(for finding: ItemFinding, failedDump: LabSurvey.Unread?) -> String {
         let item = finding.item
         let run = "run: A COMMAND THAT PRINTS ONE RECORD ON EACH LINE"
@@ -112,8 +97,7 @@ extension SurveyComparison {
             return "\(quoted(item.label)): {\(run)}"
         }
         var path = item.name
-        // `item.name` is the path before the fault. If the file was renamed, that path no longer exists, and the
-        // finding does not record the new path. So suggest the file's folder.
+        // The finding does not record the new path of a renamed file. So suggest the file's folder.
         if finding.doubt == .renamed, let slash = item.name.lastIndex(of: "/") {
             path = String(item.name[..<slash])
         }
@@ -133,7 +117,6 @@ extension SurveyComparison {
 }
 
 extension SurveyComparison.ItemFinding {
-    /// Whether the finding is about something that no longer works, and not about lost data.
     fileprivate var isOfBrokenService: Bool {
         if lapse != nil { return true }
         return changes.allSatisfy { change in
@@ -141,15 +124,11 @@ extension SurveyComparison.ItemFinding {
         }
     }
 
-    /// The narrowest entries of `mayDiffer` that would allow this finding.
     fileprivate var suggestedEntries: [String] {
         guard newHome == nil else { return [item.label] }
         return changedAspects.map { item.label(of: $0) }
     }
 
-    /// What has changed in the item, such as its content, without duplicates.
-    ///
-    /// For updated rows, it lists the changed columns if they are known.
     fileprivate var changedAspects: [Aspect] {
         var aspects: [Aspect] = []
         for change in changes {

@@ -1,12 +1,10 @@
 /// Compares two surveys to find what the lab has lost and what is restored.
-///
-/// An item is "hit" if the fault or the runbook has deleted, replaced or overwritten it.
 package struct SurveyComparison: Sendable {
     /// The items that differ from the first survey, the most important first.
     package private(set) var differences: [ItemFinding] = []
     /// The damaged items whose restore could not be checked, such as a file that is too large to read.
     package private(set) var unseen: [ItemFinding] = []
-    /// The findings that the user has allowed, by listing them under the case's `mayDiffer` setting.
+    /// The findings that `mayDiffer` allows.
     package private(set) var declared: [ItemFinding] = []
     /// The losses that do not fail the case: logs, caches, backups and the data of an `emptyDir`.
     package private(set) var tolerated: [ItemFinding] = []
@@ -16,8 +14,7 @@ package struct SurveyComparison: Sendable {
     package private(set) var allowances: [String] = []
     /// Whether the runbook's own HTTP requests, such as a `curl`, have changed too many table cells.
     package private(set) var isHarmedByRequests = false
-    /// The ids of the items that the case has certainly changed.
-    private var touched: Set<String> = []
+    private var surelyChangedIDs: Set<String> = []
     /// The ids of the files and folders that the fault has destroyed.
     private(set) var destroyed: Set<String> = []
     /// The reason why the recovery must be checked with a reboot.
@@ -52,14 +49,10 @@ package struct SurveyComparison: Sendable {
     package private(set) var outdatedDeclarations: [String: [String]] = [:]
     /// The programs that could not be dumped before the fault.
     let failedDumps: [LabSurvey.Unread]
-    /// The labels of the servers that are allowed to lose their data.
-    ///
-    /// The user allows that by listing every damaged data file of the server under `mayDiffer`.
-    private var declaredServers: Set<String> = []
+    private var serversAllowedToLoseData: Set<String> = []
     /// The items of the first survey that the second survey could not read, so it is unknown whether they still exist.
     private var unreadable: [LabSurvey.Item] = []
-    /// The ids of the servers and databases whose `emptyDir` was deleted with its pod.
-    private var ephemeral: Set<String> = []
+    private var idsEndedWithTheirPods: Set<String> = []
     private let allowed: Declarations
     private let baselines: Declarations
     private let churn: Churn
@@ -89,11 +82,6 @@ package struct SurveyComparison: Sendable {
     }
 
     /// Compares the data of a lab before and after a change, for `drillctl apply`.
-    ///
-    /// - Parameters:
-    ///   - kept: The two surveys, reduced to the data that the change must keep.
-    ///   - churn: The changes that a healthy lab makes by itself, which are not compared.
-    ///   - patterns: The entries of `mayDiffer`, which name what the user allows to differ.
     package init(of kept: KeptData, churn: Churn, allowing patterns: [String]) {
         self.init(from: kept.before, to: kept.after, churn: churn, allowing: patterns)
         acceptRepeatedRowsAndNewSchemaVersions()
@@ -103,9 +91,6 @@ package struct SurveyComparison: Sendable {
         changedSetting = kept.changedSetting
     }
 
-    /// Accepts duplicated rows and new schema versions, because they do not fail `drillctl apply`.
-    ///
-    /// A new version in a table such as `schema_migrations` moves to ``tolerated``.
     private mutating func acceptRepeatedRowsAndNewSchemaVersions() {
         for index in differences.indices {
             differences[index].changes.removeAll { $0.aspect == .repeats }
@@ -118,8 +103,6 @@ package struct SurveyComparison: Sendable {
     ///
     /// These findings count even if the same thing stops working in a quiet run.
     package mutating func addProtection(from before: LabSurvey, to after: LabSurvey) {
-        // With `mayDiffer`, the user can allow a machine to stay off. Replicas on such a retired machine may be
-        // missing.
         let declaredMachines = declared.filter { $0.item.kind == .machine }
         let retired = Set(declaredMachines.map(\.item.place))
         add(Protection(before: before, after: after, retired: retired).findings)
@@ -157,7 +140,7 @@ package struct SurveyComparison: Sendable {
     package var mayBeChance: Bool {
         guard !differences.isEmpty else { return false }
         return differences.allSatisfy { finding in
-            finding.isOfRecords || !touched.contains(finding.item.id)
+            finding.isOfRecords || !surelyChangedIDs.contains(finding.item.id)
         }
     }
 
@@ -178,9 +161,9 @@ package struct SurveyComparison: Sendable {
     /// Whether every difference may go away after a wait, for example because a service is still starting.
     package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
-    /// A copy of this comparison for an older manifest, whose format version (`schema`) is below 4.
+    /// A copy of this comparison with the milder rules of a `schema` below 4.
     ///
-    /// Older manifests have milder rules. For example, a changed file outside the data folders does not count.
+    /// For example, a changed file outside the data folders does not count.
     package var withoutExtras: SurveyComparison {
         var older = self
         older.differences.removeAll(where: \.isExtra)
@@ -201,49 +184,41 @@ package struct SurveyComparison: Sendable {
 // MARK: - The steps of a comparison
 
 extension SurveyComparison {
-    /// Records what the case has destroyed, and any reason to test a reboot.
     private mutating func recordEffectsOfCase(on before: LabSurvey, _ impact: Impact) {
-        ephemeral = impact.endedWithTheirPods
+        idsEndedWithTheirPods = impact.endedWithTheirPods
         destroyed = impact.destroyedIDs
         emptyData = impact.emptyData(in: before)
         changeOnAMachine = unreadReason ?? impact.changeOnAMachine
         changedSetting = impact.changedSetting()
     }
 
-    /// Runs all checks, each of which adds its findings to lists such as ``differences``.
     private mutating func collectFindings(from before: LabSurvey, to after: LabSurvey, _ impact: Impact) {
         findOutdatedDeclarations(in: before, impact)
         compareItems(of: SurveyPair(before: before, after: after, impact: impact))
         findLostCachesAndBackups(impact)
-        // Temporary files, as in a mail queue, are not compared ("masked"). If the case has damaged many of them in one
-        // folder, report that folder as unchecked.
         add(impact.maskedFolders)
-        // Replicas that have become a second primary server.
         add(before.secondPrimaries(in: after))
         add(HiddenData.findings(afterRecoveryFrom: before, to: after, churn: churn))
         findChangedPackageFiles(in: after, impact.history)
         findUnreadFiles(in: before)
     }
 
-    /// Adds details to the differences, and then sorts the findings so that the most important come first.
     private mutating func rankFindings(from before: LabSurvey, to after: LabSurvey, _ impact: Impact) {
         differences.addDetails(from: before, to: after, impact)
         differences = differences.mostTellingFirst
         unseen = unseen.mostTellingFirst
     }
 
-    /// Stores in ``touched`` the items that the case has certainly changed.
     private mutating func recordTouchedItems(_ impact: Impact) {
         let certainlyDamagedItems = differences.map(\.item).filter(impact.isSurelyHit)
         let changedPackageFileIDs = impact.history.afterFault.changedPackageFiles
-        touched = changedPackageFileIDs.union(certainlyDamagedItems.map(\.id))
+        surelyChangedIDs = changedPackageFileIDs.union(certainlyDamagedItems.map(\.id))
     }
 }
 
 // MARK: - Comparing the items
 
 extension SurveyComparison {
-    /// Looks for each item of the first survey in the second survey, and records the results.
     private mutating func compareItems(of surveys: SurveyPair) {
         let itemsByKind = Dictionary(grouping: surveys.before.items, by: \.kind)
         // A database server may delete its own files. Such a file is only reported as lost if the server's tables have
@@ -255,16 +230,14 @@ extension SurveyComparison {
                 check(old, in: surveys)
             }
         }
-        // A "managed" item, such as a search index, is built from other data. So it counts as changing by itself.
+        // An item such as a search index is built from other data. So it counts as changing by itself.
         let managedItems = surveys.before.items.filter { $0.about["managed"] != nil }
         churning += managedItems.map(\.id)
     }
 
-    /// Looks for one item of the first survey in the second survey, and records the result.
     private mutating func check(_ old: LabSurvey.Item, in surveys: SurveyPair) {
         let impact = surveys.impact
         let new = impact.last[old.id]
-        // For example, a rebuilt machine does not have to get its old SSH host key back.
         let needsNoRestore = impact.excuses(old)
         if needsNoRestore {
             recordAsChangingByItself(old)
@@ -283,12 +256,9 @@ extension SurveyComparison {
         }
     }
 
-    /// Notes for the report that an item was compared only in part or not at all, because it changes by itself.
     private mutating func recordAsChangingByItself(_ item: LabSurvey.Item) { churning.append(item.id) }
 
-    /// Records an item that the second survey does not contain.
     private mutating func recordMissing(_ old: LabSurvey.Item, in surveys: SurveyPair) {
-        // The item may still exist, for example a table in a database that the second survey could not read.
         let mayBeHiddenByReadError = surveys.after.mayLack(old, unlike: surveys.before)
         if mayBeHiddenByReadError {
             if !allows(old) { unreadable.append(old) }
@@ -300,7 +270,6 @@ extension SurveyComparison {
             if !isReported { add(ItemFinding(item: folder, doubt: .onlyCounted)) }
             return
         }
-        // A lost folder is reported once, and not again for each file in it.
         guard !surveys.impact.isGoneWithItsFolder(old) else { return }
         if surveys.isRenamed(old) {
             add(ItemFinding(item: old, doubt: .renamed))
@@ -309,7 +278,6 @@ extension SurveyComparison {
         }
     }
 
-    /// Compares one of a server's data files or folders, such as a file in `/var/lib/postgresql`.
     private mutating func compareServerFile(
         _ old: LabSurvey.Item, with new: LabSurvey.Item?, of server: LabSurvey.Item, _ impact: Impact
     ) {
@@ -328,7 +296,6 @@ extension SurveyComparison {
         differences.contains { $0.item.server == label }
     }
 
-    /// Checks that a data file or folder of a server, such as a database, has kept properties such as owner and mode.
     private mutating func compareProperties(
         ofServerFile old: LabSurvey.Item, with new: LabSurvey.Item, of server: LabSurvey.Item
     ) {
@@ -341,7 +308,6 @@ extension SurveyComparison {
         if !changes.isEmpty { add(ItemFinding(item: old, changes: changes)) }
     }
 
-    /// Compares an item that both surveys contain, and records it as unchanged, as allowed to differ, or as changed.
     private mutating func compare(_ old: LabSurvey.Item, with new: LabSurvey.Item, _ impact: Impact) {
         let comparison = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
         updateStatistics(with: comparison)
@@ -355,8 +321,7 @@ extension SurveyComparison {
         }
 
         declared.append(ItemFinding(item: old, changes: changes, rewrite: comparison.rows?.rewrite))
-        // The report lists the damaged items that are restored. If only a property such as the file mode differs, and
-        // the user allows that, the item still belongs in that list. `recordUnchanged` adds it.
+        // If only a property such as the file mode differs, and the user allows that, the item still counts as restored.
         let hasContentChanged = changes.contains { Self.contentAspects.contains($0.aspect) }
         if !hasContentChanged { recordUnchanged(withoutAllowedChanges, impact) }
     }
@@ -365,7 +330,6 @@ extension SurveyComparison {
         .content, .fact("size"), .fact("target"), .rows, .lines,
     ]
 
-    /// Counts an item and its rows or files for the report, and notes whether the item was compared only in part.
     private mutating func updateStatistics(with comparison: ItemComparison) {
         let old = comparison.old
         compared[old.kind.rawValue, default: 0] += 1
@@ -375,9 +339,6 @@ extension SurveyComparison {
         if isPartlyIgnored { recordAsChangingByItself(old) }
     }
 
-    /// Returns a copy of `comparison` that ignores what `mayDiffer` allows, such as a new file mode.
-    ///
-    /// - Parameter changes: The changes that `comparison` has found.
     private mutating func ignoringWhatMayDiffer(in comparison: ItemComparison, changes: [ItemChange])
         -> ItemComparison
     {
@@ -393,9 +354,6 @@ extension SurveyComparison {
         return result.alsoIgnoring(updatedColumns.map(Aspect.column))
     }
 
-    /// Returns the aspects of an item, such as its mode or a column, that the user may have listed under `mayDiffer`.
-    ///
-    /// The result has each aspect that has changed. For a table, it also has every column.
     private static func aspectsToLookUp(for changes: [ItemChange], of item: LabSurvey.Item) -> [Aspect] {
         var aspects: [Aspect] = []
         for change in changes {
@@ -407,13 +365,10 @@ extension SurveyComparison {
         return aspects + (item.columns ?? []).map(Aspect.column)
     }
 
-    /// Adds a finding for a changed item, unless the item is a Git server's table and new commits explain the change.
-    ///
     /// A Git server such as Gitea has a table with one row for each repository, and updates that row at each push.
     private mutating func recordChanged(_ comparison: ItemComparison, changes: [ItemChange], _ impact: Impact)
     {
         let old = comparison.old
-        // Compare again without the columns that change by themselves, such as `updated_at`.
         let inStableColumns = comparison.ignoringChangingColumns
         if Self.isExplainedByPushes(inStableColumns, impact) {
             allowances.append(
@@ -428,16 +383,10 @@ extension SurveyComparison {
         add(finding)
     }
 
-    /// Whether Git pushes explain all changed rows of a table.
-    ///
-    /// At each push, Gitea updates the row of that repository. So one row may differ for each repository with new commits.
-    ///
-    /// - Parameter inStableColumns: The comparison of the table without the columns that change in quiet runs.
     private static func isExplainedByPushes(_ inStableColumns: ItemComparison, _ impact: Impact) -> Bool {
         // A push only updates columns such as `updated_at`. It cannot explain a change in any other column.
         guard inStableColumns.changes.isEmpty else { return false }
         let inAllColumns = ItemComparison(old: inStableColumns.old, new: inStableColumns.new)
-        // `lost` includes updated rows, because their old values are gone.
         guard let changedRowCount = inAllColumns.rows?.lost else { return false }
         let repositoriesWithNewCommits = impact.grownRepositories
         return changedRowCount <= repositoriesWithNewCommits
@@ -449,20 +398,15 @@ extension SurveyComparison {
     private mutating func recordUnchanged(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
         noteIgnoredRows(of: comparison, impact)
-        // `masked` is nil unless so many rows were ignored that damage could hide among them.
         if let tooManyIgnoredRows = comparison.masked {
             let wasDamagedByCase = impact.hasHit(old)
             if wasDamagedByCase { return recordAsUnchecked(old, because: tooManyIgnoredRows) }
-            // The case has not damaged this item, so a note for the user is enough.
             allowances.append(
                 "In `\(old.label)`, \(tooManyIgnoredRows.words). Damage to them is not noticed.")
         }
-        // If the case had damaged the item, the report must say whether the item is restored.
         if impact.needsProofOfRestore(comparison) { recordWhetherRestored(comparison, impact) }
     }
 
-    /// Notes for the report which rows or lines the comparison has ignored, because they also change in quiet runs.
-    ///
     /// These notes do not affect the verdict.
     private mutating func noteIgnoredRows(of comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
@@ -472,16 +416,13 @@ extension SurveyComparison {
         // A text file whose lines are not compared at all needs no note about missing lines.
         let areAllLinesIgnored = comparison.ignoring.aspects.contains(.lines)
         if areAllLinesIgnored { return }
-        // Mention the ignored rows or lines that are gone, such as expired sessions.
         if let loss = comparison.goneRows { noteHarmlessLoss(loss, of: old, impact) }
     }
 
-    /// Records a damaged item as restored, unless too little of it could be compared.
     private mutating func recordWhetherRestored(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
         if let whyUnchecked = comparison.doubt { return add(ItemFinding(item: old, doubt: whyUnchecked)) }
-        // `back` lists the restored items. A folder whose files are compared one by one is left out, because an
-        // existing folder proves nothing about its files.
+        // A folder whose files are compared one by one is left out, because it proves nothing about its files.
         if !old.isFolderOfSeparateItems { back.append(old) }
         if impact.hasLostModificationTime(comparison) { retimed.append(old) }
     }
@@ -490,9 +431,6 @@ extension SurveyComparison {
 // MARK: - Other checks
 
 extension SurveyComparison {
-    /// Records each log, cache and backup that has lost files.
-    ///
-    /// Such a loss is usually only a warning. It fails the case if, for example, the runbook has deleted backups.
     private mutating func findLostCachesAndBackups(_ impact: Impact) {
         for loss in impact.lostCachesAndBackups {
             let isAllowedByUser = allowed.cover(loss.finding.item)
@@ -501,15 +439,12 @@ extension SurveyComparison {
             if needsOnlyWarning, !isAllowedByUser {
                 tolerated.append(loss.finding)
             } else {
-                // `add` puts an allowed loss into `declared`, and a loss that fails the case into `differences`.
                 add(loss.finding)
             }
         }
     }
 
-    /// Adds a finding for each changed file of an installed package, such as `/usr/bin/psql`.
-    ///
-    /// Changes from before the fault do not count. Nor do changes that also happen in a quiet run.
+    /// Changes from before the fault do not count, nor do changes that also happen in a quiet run.
     private mutating func findChangedPackageFiles(in after: LabSurvey, _ history: CaseHistory) {
         let changedBeforeFault = history.beforeFault.changedPackageFiles
         for var finding in after.items.flatMap(\.packageFindings) {
@@ -524,9 +459,7 @@ extension SurveyComparison {
         }
     }
 
-    /// Adds a finding for each machine whose files the first survey could not read.
-    ///
-    /// On such a machine, it is not known which files the case has damaged.
+    /// If the first survey could not read a machine's files, it is not known which of them the case has damaged.
     private mutating func findUnreadFiles(in before: LabSurvey) {
         for failure in before.unread {
             let concernsFiles = failure.kinds.contains(.file)
@@ -538,10 +471,9 @@ extension SurveyComparison {
         }
     }
 
-    /// Records the outdated entries of `mayDiffer`, which lists the differences that the user allows.
+    /// A user may have listed a server's data files because the survey could not check them.
     ///
-    /// A user may have listed a server's data files there, because the survey could not check them. If the survey now
-    /// reads that server's data with a dump command, the entry is outdated. It is reported, but it still takes effect.
+    /// If a dump now checks that data, the entry is outdated. It is reported, but it still takes effect.
     private mutating func findOutdatedDeclarations(in before: LabSurvey, _ impact: Impact) {
         let serversCheckedByDump = before.items(.server).filter { $0.isDumped && !allowed.cover($0) }
         for server in serversCheckedByDump {
@@ -550,9 +482,8 @@ extension SurveyComparison {
             guard !entries.isEmpty else { continue }
             outdatedDeclarations[server.label] = entries.sorted()
             usedDeclarations.formUnion(entries)
-            // If the user allows every damaged file of a server to differ, that also allows the loss of its data.
             let isDataLossAllowed = damagedFiles.allSatisfy(allowed.cover)
-            if isDataLossAllowed { declaredServers.insert(server.label) }
+            if isDataLossAllowed { serversAllowedToLoseData.insert(server.label) }
         }
     }
 }
@@ -564,35 +495,26 @@ extension SurveyComparison {
         for finding in findings { add(finding) }
     }
 
-    /// Adds a finding to exactly one list, such as ``differences`` or ``tolerated``.
-    ///
-    /// The list decides how the finding affects the verdict.
+    /// Adds a finding to exactly one list, which decides how it affects the verdict.
     private mutating func add(_ finding: ItemFinding) {
         let isCertainDifference = finding.doubt == nil
         let hasNoKnownChange = finding.changes.isEmpty
         if allows(finding) {
-            // The user has allowed it with `mayDiffer`.
             declared.append(finding)
         } else if isEphemeral(finding.item) {
-            // The data was in an `emptyDir`, which Kubernetes deletes together with its pod.
             tolerated.append(finding)
         } else if isCertainDifference {
             differences.append(finding)
         } else if hasNoKnownChange, baselines.cover(finding.item) {
-            // The survey could not check the item, but a `baseline` command of the manifest does.
             checked.append(finding)
         } else {
-            // Nothing shows whether the item is restored.
             unseen.append(finding)
         }
     }
 
-    /// Records an item as unchecked, because too much of it changes by itself.
     private mutating func recordAsUnchecked(_ item: LabSurvey.Item, because masked: Masked) {
         let finding = ItemFinding(item: item, doubt: .masked(masked))
         let columns = masked.columns.map(Aspect.column)
-        // If the user has listed every unchecked column under `mayDiffer`, the finding goes to `declared`, where it
-        // does not affect the verdict.
         let areColumnsAllowed = !columns.isEmpty && columns.allSatisfy { allows($0, of: item) }
         if areColumnsAllowed {
             declared.append(finding)
@@ -601,17 +523,12 @@ extension SurveyComparison {
         }
     }
 
-    /// Records a loss that also happens in a quiet run, and so does not fail the case.
-    ///
-    /// Nothing is recorded if the case has not damaged the item, or if the user has listed the item under `mayDiffer`.
     private mutating func noteHarmlessLoss(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
         guard impact.hasHit(item), !allows(item) else { return }
         excused.append(ItemFinding(item: item, changes: [loss]))
     }
 
-    /// Whether `mayDiffer` allows all changes of a finding.
-    ///
-    /// The matching entries are added to ``usedDeclarations``.
+    /// The entries that match are added to ``usedDeclarations``, here and in the two functions below.
     private mutating func allows(_ finding: ItemFinding) -> Bool {
         let item = finding.item
         if allows(item) { return true }
@@ -624,30 +541,23 @@ extension SurveyComparison {
         return isLargeTable && allows(.values, of: item)
     }
 
-    /// Whether `mayDiffer` allows every possible change of an item.
-    ///
-    /// The matching entries are added to ``usedDeclarations``.
     private mutating func allows(_ item: LabSurvey.Item) -> Bool {
         let entries = allowed.covering(item)
         usedDeclarations.formUnion(entries)
         if !entries.isEmpty { return true }
         // An item such as a table may also differ if its server is allowed to lose all its data.
         guard let server = item.server else { return false }
-        return declaredServers.contains(server)
+        return serversAllowedToLoseData.contains(server)
     }
 
-    /// Whether `mayDiffer` allows a change in one aspect of an item, such as its mode or a column.
-    ///
-    /// The matching entries are added to ``usedDeclarations``.
     private mutating func allows(_ aspect: Aspect, of item: LabSurvey.Item) -> Bool {
         let entries = allowed.covering(aspect, of: item)
         usedDeclarations.formUnion(entries)
         return !entries.isEmpty
     }
 
-    /// Whether an item was stored in the `emptyDir` of a pod that has ended.
     private func isEphemeral(_ item: LabSurvey.Item) -> Bool {
         let ids: [String?] = [item.id, item.parentID, item.server]
-        return !ephemeral.isDisjoint(with: ids.compactMap(\.self))
+        return !idsEndedWithTheirPods.isDisjoint(with: ids.compactMap(\.self))
     }
 }

@@ -2,7 +2,6 @@
 ///
 /// Its functions find the reason why an item of the first survey is missing in the second.
 struct SurveyPair {
-    /// The content of a file, together with the folder that contains the file.
     private struct FileContent: Hashable {
         let family: String
         let digest: String?
@@ -16,26 +15,21 @@ struct SurveyPair {
     let before: LabSurvey
     let after: LabSurvey
     let impact: Impact
-    /// The names of the machines that only the first survey contains.
-    private var stoppedMachines: Set<String> = []
-    /// The contents of the new, non-empty files in the second survey, for recognizing renamed files.
-    private var newContents: Set<FileContent> = []
+    private var missingMachineNames: Set<String> = []
+    private var contentsOfNewFiles: Set<FileContent> = []
 
     init(before: LabSurvey, after: LabSurvey, impact: Impact) {
         self.before = before
         self.after = after
         self.impact = impact
         let missingMachines = before.items(.machine).filter { impact.last[$0.id] == nil }
-        stoppedMachines = Set(missingMachines.map(\.place))
+        missingMachineNames = Set(missingMachines.map(\.place))
         // A renamed file is recognized by its content. Empty files all look alike, so they are left out.
         let newItems = impact.last.values.filter { impact.first[$0.id] == nil }
         let nonEmptyItems = newItems.filter { $0.facts["size"] != "0" }
-        newContents = Set(nonEmptyItems.map(FileContent.init))
+        contentsOfNewFiles = Set(nonEmptyItems.map(FileContent.init))
     }
 
-    /// Returns the server that owns a data file or folder, such as PostgreSQL for `/var/lib/postgresql`.
-    ///
-    /// It returns nil if the item is not a server's data.
     func serverThatKeepsItsData(in item: LabSurvey.Item) -> LabSurvey.Item? {
         guard item.isRewrittenByProgram, let server = item.server else { return nil }
         return impact.first[server]
@@ -43,7 +37,7 @@ struct SurveyPair {
 
     /// Whether an item is gone together with its machine, database or folder, and so needs no finding of its own.
     func isGoneWithItsMachineOrParent(_ item: LabSurvey.Item) -> Bool {
-        if item.kind != .machine, stoppedMachines.contains(item.place) { return true }
+        if item.kind != .machine, missingMachineNames.contains(item.place) { return true }
         guard let parentID = item.parentID else { return false }
         let isParentGone = impact.last[parentID] == nil
         // Normally, the finding for a lost folder covers its files too. But a lost cache or backup folder may cause
@@ -68,6 +62,6 @@ struct SurveyPair {
     ///
     /// For example, a mail queue names each message after its inode, and so renames the messages after a restore.
     func isRenamed(_ file: LabSurvey.Item) -> Bool {
-        file.facts["content"] != nil && newContents.contains(FileContent(of: file))
+        file.facts["content"] != nil && contentsOfNewFiles.contains(FileContent(of: file))
     }
 }

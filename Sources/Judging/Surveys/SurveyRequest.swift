@@ -37,8 +37,7 @@ package struct SurveyRequest: Encodable, Sendable {
         }
     }
 
-    /// An item that was found earlier, such as a server, in the form in which it is sent to the Python program.
-    private struct Known: Encodable {
+    private struct KnownItem: Encodable {
         let place: String
         let kind: LabSurvey.Kind
         let name: String
@@ -82,8 +81,8 @@ package struct SurveyRequest: Encodable, Sendable {
     /// A very large folder is compared only by its file count and checksums. These files are left out of both, because
     /// they are settings and not data.
     package var settings: Set<String> = []
-    private var servers: [Known] = []
-    private var earlier: [Known]?
+    private var servers: [KnownItem] = []
+    private var earlier: [KnownItem]?
     /// The mounts of data in the first survey, at whose paths a program may still look for that data.
     private var earlierMounts: Set<ContainerView.Mount>?
 
@@ -95,31 +94,25 @@ package struct SurveyRequest: Encodable, Sendable {
         self.readers = readers
         self.place = place
         self.seconds = seconds
-        if let first { earlier = itemsToReadAgain(from: first).map(Known.init) }
+        if let first { earlier = itemsToReadAgain(from: first).map(KnownItem.init) }
         if readers.contains(.mounts), let views = first?.views {
             earlierMounts = Set(views.values.flatMap(\.mountsOfData))
         }
     }
 
-    /// Picks the items of the first survey that are sent with this request, so that the same things are read again.
-    ///
-    /// Files and folders are picked only if the request reads files. Those on other machines are skipped.
     private func itemsToReadAgain(from first: LabSurvey) -> [LabSurvey.Item] {
         let readsFiles = !Set(readers).isDisjoint(with: [.folders, .claims, .sqlite, .files, .traces])
         let otherMachines = Set(first.items(.machine).map(\.place)).subtracting([place])
         return first.items.filter { item in
             guard item.hasFileMetadata else { return Self.isNeededByEveryRequest(item) }
-            // `about` has the details that are needed to read a file in the same way again, such as its path.
             let hasDetails = !item.about.isEmpty
             return readsFiles && hasDetails && !otherMachines.contains(item.place)
         }
     }
 
-    /// Whether an item of the first survey, such as a server, must be passed to every later request.
     private static func isNeededByEveryRequest(_ item: LabSurvey.Item) -> Bool {
         let isPortWithTLS = item.certificates != nil
-        // The kind `.secret` is used for both Vault and Kubernetes. The flag `isExtra` tells them apart: a Kubernetes
-        // Secret has it, and a secret in Vault does not.
+        // Both Vault and Kubernetes have secrets, but only those of Kubernetes are marked as extra.
         let isSecretOfVault = item.kind == .secret && !item.isExtra
         return [.server, .claim, .firewall].contains(item.kind) || isPortWithTLS || isSecretOfVault
     }
@@ -127,7 +120,7 @@ package struct SurveyRequest: Encodable, Sendable {
     /// Tells this request which servers run on its machine, so that the survey can tell which files belong to a server.
     ///
     /// - Parameter found: The result of an earlier request that has read the machine's servers.
-    package mutating func add(_ found: LabSurvey) { servers = found.items(.server).map(Known.init) }
+    package mutating func add(_ found: LabSurvey) { servers = found.items(.server).map(KnownItem.init) }
 
     /// The command that reads ``input()`` from its standard input, and prints a ``LabSurvey`` as JSON.
     package static let command = ["python3", "-IS", "-c", Python.Survey.start]

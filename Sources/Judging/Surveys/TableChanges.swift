@@ -29,11 +29,6 @@ struct TableChanges {
         }
     }
 
-    /// Returns the numbers of the rows whose value in `column` has changed.
-    ///
-    /// Filling an empty cell does not count.
-    ///
-    /// - Parameter pairs: Maps old row numbers to new row numbers.
     private static func updatedRows(
         in column: String, from old: LabSurvey.Item, to new: LabSurvey.Item, pairs: [Int: Int]
     ) -> [Int] {
@@ -53,9 +48,7 @@ struct TableChanges {
 ///
 /// A table may have no primary key. So the best key is the one that pairs the most missing rows with added rows.
 private struct KeySearch {
-    /// The number of rows that a table needs before any of its columns may be taken as the key.
-    ///
-    /// In a smaller table, any column may have unique values by chance. There the key must begin with the first column.
+    /// In a smaller table, any column may have unique values by chance, so the key must begin with the first column.
     private static let fewestRowsToFindKey = 5
 
     private let old: LabSurvey.Item
@@ -72,9 +65,7 @@ private struct KeySearch {
     /// Maps each missing row to the added row that has the same ``key``.
     private(set) var pairs: [Int: Int] = [:]
 
-    /// Prepares the search by finding the rows that only one of the two surveys contains.
-    ///
-    /// It returns nil if either survey has no checksums of the cells in these columns.
+    /// Returns nil if either survey has no checksums of the cells in these columns.
     init?(from old: LabSurvey.Item, to new: LabSurvey.Item, in columns: [String]) {
         guard let oldCells = Cells(columns, of: old), let newCells = Cells(columns, of: new) else {
             return nil
@@ -91,17 +82,14 @@ private struct KeySearch {
         key = oldCells
     }
 
-    /// Tries possible keys, and keeps the best one.
     mutating func run() {
-        // Try each column alone. Then try the first two columns together, and the first three.
-        for column in columns { tryKey([column]) }
-        for length in 2...3 { tryKey(Array(columns.prefix(length))) }
+        for column in columns { adoptKeyIfBetter([column]) }
+        for length in 2...3 { adoptKeyIfBetter(Array(columns.prefix(length))) }
         let areRowsStillMissing = pairs.count < missingRows.count
         let couldAllBeUpdated = missingRows.count <= addedRows.count
         if areRowsStillMissing, couldAllBeUpdated { tryUnchangedColumnsAsKey() }
     }
 
-    /// Tries to match old rows with their updated versions by all the columns whose values have not changed.
     private mutating func tryUnchangedColumnsAsKey() {
         let changedColumns = old.columns(changedIn: new)
         let unchangedColumns = columns.filter { !changedColumns.contains($0) }
@@ -109,13 +97,10 @@ private struct KeySearch {
         // looks like a migration: it has updated over 90% of the rows, and has kept the first column.
         let haveNearlyAllChanged = 10 * unchangedRowCount < oldRowCount
         let hasFirstColumn = unchangedColumns.first == columns.first
-        tryKey(unchangedColumns, mayRepeat: hasFirstColumn && haveNearlyAllChanged)
+        adoptKeyIfBetter(unchangedColumns, mayRepeat: hasFirstColumn && haveNearlyAllChanged)
     }
 
-    /// Takes the named columns as the key if they pair more rows than the current key.
-    ///
-    /// - Parameter mayRepeat: Whether several rows may have the same key.
-    private mutating func tryKey(_ names: [String], mayRepeat: Bool = false) {
+    private mutating func adoptKeyIfBetter(_ names: [String], mayRepeat: Bool = false) {
         let canFindMoreRows = pairs.count < min(missingRows.count, addedRows.count)
         guard canFindMoreRows, isPlausibleKey(names) else { return }
         guard let oldKey = Cells(names, of: old), let newKey = Cells(names, of: new) else { return }
@@ -127,9 +112,6 @@ private struct KeySearch {
         }
     }
 
-    /// Whether some columns are worth a try as the key.
-    ///
-    /// In a very small table, any column may be unique by chance. So there the key must begin with the first column.
     private func isPlausibleKey(_ names: [String]) -> Bool {
         guard !names.isEmpty else { return false }
         return oldRowCount >= Self.fewestRowsToFindKey || names.first == columns.first

@@ -34,18 +34,12 @@ struct Trace: Codable, Sendable, Equatable {
         return names
     }
 
-    /// Whether a file was deleted or created again, judged by its entries in ``files`` at two moments.
-    ///
-    /// Each entry is `[born, written]`, and `born` changes when the file is created again. A deleted file has no entry.
     private static func isDeletedOrCreatedAgain(_ oldEntry: [Int], _ newEntry: [Int]?) -> Bool {
         guard let newEntry else { return true }
         return oldEntry.first != newEntry.first
     }
 
-    /// Whether the traced file or folder itself was deleted and created again.
     private func isItselfCreatedAgain(in later: Trace) -> Bool {
-        // The property `written` marks the last change. For an ordinary folder it is nil, because each file in such a
-        // folder has its own trace.
         let isOrdinaryFolder = written == nil
         // An overlay file system copies a folder at the first write in it. The folder then looks new although nobody
         // has deleted it, so an ordinary folder never counts as created again.
@@ -71,9 +65,7 @@ struct Trace: Codable, Sendable, Equatable {
         return (later.size ?? 0) < (size ?? 0) / 2
     }
 
-    /// Returns the names of the files in this folder that differ in a later trace.
-    ///
-    /// - Parameter isDifferent: Compares a file's old and new entry in ``files``. The new entry is nil if the file is gone.
+    /// `isDifferent` gets a file's old and new entry; the new entry is nil if the file is gone.
     private func changedFiles(in later: Trace, isDifferent: ([Int], [Int]?) -> Bool) -> [String] {
         guard let files, files != later.files else { return [] }
         let changed = files.filter { name, numbers in isDifferent(numbers, later.files?[name]) }

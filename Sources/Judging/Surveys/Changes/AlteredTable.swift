@@ -3,7 +3,6 @@
 /// Data from another table may have moved into it.
 struct GrownTable {
     let table: LabSurvey.Item
-    /// The columns that the table did not have before the change.
     let newColumns: [String]
 }
 
@@ -23,9 +22,6 @@ struct AlteredTable: Sendable {
     /// The number of rows that have moved to each new partition, by the partition's name.
     private(set) var movedRows: [String: Int] = [:]
 
-    /// Compares the two versions of a table.
-    ///
-    /// - Parameter others: The other tables to which columns or rows may have moved.
     init(from old: LabSurvey.Item, to new: LabSurvey.Item, beside others: [GrownTable]) {
         self.old = old
         self.new = new
@@ -53,13 +49,11 @@ struct AlteredTable: Sendable {
     var isOnlyCounted: Bool {
         guard (old.count ?? 0) > 0, new.count != nil, old.columns != new.columns else { return false }
         let areCellsUnknown = old.cells == nil || new.cells == nil
-        // The survey can sometimes compute a large table's row checksums from only the old columns, so that they still
-        // match the old checksums. It marks such a table with the note `"rows": "as before"`.
+        // The survey can sometimes compute a large table's row checksums from only the old columns.
         let hasComparableChecksums = new.about["rows"] != nil
         return areCellsUnknown && !hasComparableChecksums
     }
 
-    /// Decides whether a column was renamed, moved to another table, or dropped.
     private mutating func classify(missingColumn column: String, beside others: [GrownTable]) {
         if let index = added.firstIndex(where: { isRenamed(column, to: $0) }) {
             renamed[column] = added.remove(at: index)
@@ -78,7 +72,6 @@ struct AlteredTable: Sendable {
         new.columns = new.columns?.map { oldNames[$0] ?? $0 }
     }
 
-    /// Whether the change has renamed the column `oldName` to `newName`.
     private func isRenamed(_ oldName: String, to newName: String) -> Bool {
         guard let oldIndex = old.columns?.firstIndex(of: oldName),
             let newIndex = new.columns?.firstIndex(of: newName)
@@ -97,7 +90,6 @@ struct AlteredTable: Sendable {
         return hasKeptMostValues
     }
 
-    /// Whether the checksums of the rows are known, and are the same before and after the change.
     private var areAllRowsUnchanged: Bool { old.rows != nil && old.rows == new.rows }
 
     /// Whether the new column at `index` must be a renamed column, because an old column comes after it.
@@ -113,9 +105,7 @@ struct AlteredTable: Sendable {
         return isFollowedByOldColumn
     }
 
-    /// Whether `other` is a partition of this table, or of this table's topmost parent.
-    ///
-    /// The app's queries still find rows in a partition. They do not find rows in a separate table, such as an archive.
+    /// The app's queries still find rows in a partition, but not in a separate table such as an archive.
     private func isPartition(_ other: LabSurvey.Item) -> Bool {
         let topmostTable = new.partitionOf?.last ?? new.name
         return other.parentID == new.parentID && other.partitionOf?.contains(topmostTable) == true
@@ -137,7 +127,6 @@ struct AlteredTable: Sendable {
         new.cells = cells(followedByThoseOf: partition)
     }
 
-    /// Returns this table's cells with the partition's cells appended, or nil if either list is unknown.
     private func cells(followedByThoseOf partition: LabSurvey.Item) -> Checksums? {
         guard let ownCells = new.cells, let partitionCells = partition.cells else { return nil }
         return Checksums(values: ownCells.values + partitionCells.values)
@@ -145,12 +134,10 @@ struct AlteredTable: Sendable {
 }
 
 extension LabSurvey.Item {
-    /// Returns the columns of this table that the other table does not have.
     func columns(missingFrom other: Self?) -> [String] {
         (columns ?? []).filter { other?.columns?.contains($0) != true }
     }
 
-    /// Returns the columns of this table that the other table has too.
     func columns(sharedWith other: Self) -> [String] {
         (columns ?? []).filter { other.columns?.contains($0) == true }
     }

@@ -14,7 +14,7 @@ package struct ChangedApps: Codable, Sendable, Equatable {
         var namespaces: Set<String> = []
         var deployments: Set<String> = []
         for effect in effects.each {
-            guard effect.kind != .removed, let object = Object(effect.item),
+            guard effect.kind != .removed, let object = NamespacedObject(effect.item),
                 cluster.isOfAnApp(object.namespace), let affected = cluster.deployments(affectedBy: object)
             else { return nil }
             namespaces.insert(object.namespace)
@@ -53,8 +53,7 @@ extension SavedData {
     }
 }
 
-/// An object of Kubernetes that is in a namespace.
-private struct Object {
+private struct NamespacedObject {
     let kind: String
     let namespace: String
     /// `NAMESPACE/NAME`.
@@ -81,7 +80,6 @@ private struct Object {
     var isOfRouting: Bool { kind.wholeMatch(of: /Ingress|\w+\.traefik\..+|HTTPRoute\..+/) != nil }
 }
 
-/// The objects of a cluster before and after a change.
 private struct Cluster {
     private let before: [String: [String: String]]
     private let after: [String: [String: String]]
@@ -105,7 +103,7 @@ private struct Cluster {
     }
 
     /// Returns the Deployments whose pods need a new start to try an object; nil if only a boot can try it.
-    func deployments(affectedBy object: Object) -> [String]? {
+    func deployments(affectedBy object: NamespacedObject) -> [String]? {
         switch object.kind {
         case "CronJob": return []
         case "Deployment":

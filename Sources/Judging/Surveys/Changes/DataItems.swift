@@ -2,7 +2,6 @@
 ///
 /// All other items are settings and programs, which a change may edit.
 package struct DataItems: Sendable {
-    /// The databases, volumes and data folders of the lab.
     package let parts: [LabData.Part]
     /// The data files in ``parts``.
     ///
@@ -13,7 +12,6 @@ package struct DataItems: Sendable {
     /// The ids of ``contents`` and of their parents, such as a table's database and server.
     package let ids: Set<String>
 
-    /// Picks the data from a survey, and uses `origins` to tell it from settings.
     package init(in survey: LabSurvey, origins: Origins) {
         parts = Self.dataParts(in: survey, origins: origins)
         files = Self.distinctFiles(of: parts, withoutSettingsOf: origins)
@@ -23,9 +21,6 @@ package struct DataItems: Sendable {
         ids = Set(idsWithParents.compactMap(\.self))
     }
 
-    /// Returns the data files of the given databases, volumes and folders, without duplicates and without settings
-    /// files.
-    ///
     /// Duplicates occur because the databases of one server share their files.
     private static func distinctFiles(of parts: [LabData.Part], withoutSettingsOf origins: Origins)
         -> [LabFile]
@@ -50,12 +45,10 @@ package struct DataItems: Sendable {
         return contents.filter { item in fileIDs.contains(item.id) || isInDatabaseFile(item) }
     }
 
-    /// Returns the databases, volumes and folders that contain the user's data.
     private static func dataParts(in survey: LabSurvey, origins: Origins) -> [LabData.Part] {
-        // `drilled` lists what the faults of the drills damage. A whole machine does not tell which folders have data.
+        // A fault that destroys a whole machine does not tell which folders have data.
         var damagedByDrills = origins.drilled
         damagedByDrills.machines = []
-        // Here, "the base" means the built-in cluster. The folders of its own programs contain no data of the user.
         let foldersOfBuiltInCluster = origins.ofTheBase
         return LabData(in: survey, newBackups: origins.backups).parts.filter { part in
             guard !part.isAmong(foldersOfBuiltInCluster) else { return false }
@@ -65,7 +58,6 @@ package struct DataItems: Sendable {
         }
     }
 
-    /// Whether an item contains data, which a change must keep.
     private static func containsData(_ item: LabSurvey.Item, dataFileIDs: Set<String>, origins: Origins)
         -> Bool
     {
@@ -95,7 +87,6 @@ package struct DataItems: Sendable {
 }
 
 extension LabSurvey.Item {
-    /// Whether this is a file or a folder in which a database server stores its data.
     var isStorageOfServer: Bool { isRewrittenByProgram && server != nil }
 
     /// Whether this item is a Kubernetes Secret.

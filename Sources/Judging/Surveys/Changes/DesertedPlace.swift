@@ -8,7 +8,6 @@ struct DesertedPlace {
     /// The data files that were in this place before the change.
     let files: [LabFile]
 
-    /// Returns the volumes, claims and data folders that are no longer used after a change, sorted by their ids.
     static func all(of data: DataItems, from before: LabSurvey, to after: LabSurvey, origins: Origins)
         -> [Self]
     {
@@ -18,7 +17,6 @@ struct DesertedPlace {
     }
 }
 
-/// Finds the volumes, claims and folders that are no longer used after a change.
 private struct Search {
     private typealias Item = LabSurvey.Item
 
@@ -26,26 +24,25 @@ private struct Search {
     private let before: LabSurvey
     private let after: LabSurvey
     private let origins: Origins
-    /// The items after the change, by their ids.
-    private let later: [String: Item]
-    /// The folders before the change, by their labels.
-    private let oldFolders: [String: Item]
-    /// The labels of the folders after the change, without caches and backups.
-    private let presentFolders: Set<String>
+    private let laterByID: [String: Item]
+    private let oldFoldersByLabel: [String: Item]
+    /// Caches and backups are left out.
+    private let laterFolderLabels: Set<String>
 
     init(data: DataItems, before: LabSurvey, after: LabSurvey, origins: Origins) {
         self.data = data
         self.before = before
         self.after = after
         self.origins = origins
-        later = after.itemsByID
-        oldFolders = Dictionary(before.items(.folder).map { ($0.label, $0) }) { first, _ in first }
-        presentFolders = Set(after.items(.folder).filter { $0.looksLike == nil }.map(\.label))
+        laterByID = after.itemsByID
+        oldFoldersByLabel = Dictionary(before.items(.folder).map { ($0.label, $0) }) { first, _ in first }
+        laterFolderLabels = Set(after.items(.folder).filter { $0.looksLike == nil }.map(\.label))
     }
 
-    /// The Kubernetes claims with data that are gone.
     var claims: [DesertedPlace] {
-        let gone = before.items(.claim).filter { later[$0.id] == nil && !after.mayLack($0, unlike: before) }
+        let gone = before.items(.claim).filter {
+            laterByID[$0.id] == nil && !after.mayLack($0, unlike: before)
+        }
         return gone.compactMap { claim in
             let files = data.files.filter { $0.claim == claim.name }
             let mayHaveData = !files.isEmpty || claim.doubt != nil
@@ -53,14 +50,13 @@ private struct Search {
         }
     }
 
-    /// The volumes and data folders that are missing in the survey after the change.
     var volumes: [DesertedPlace] {
         let filesByRoot = Dictionary(grouping: data.files.filter { $0.claim == nil }, by: \.root.id)
         var places: [DesertedPlace] = []
         for files in filesByRoot.values {
             let root = files[0].root
             guard [.volume, .folder].contains(root.kind) else { continue }
-            guard later[root.id] == nil, !after.mayLack(root, unlike: before) else { continue }
+            guard laterByID[root.id] == nil, !after.mayLack(root, unlike: before) else { continue }
             // A survey finds a volume or a mounted folder through its container. So if one is missing, it may only be
             // unmounted. Outside the data folders, a survey searches the disk itself, so a missing folder is gone.
             let isCertainlyGone = root.isOutsideDataFolders
@@ -80,11 +76,9 @@ private struct Search {
         return Array(placesByID.values)
     }
 
-    /// Returns the data folders that a settings file no longer names.
-    ///
     /// If the change replaces `/srv/old` in the file with the new folder `/srv/new`, the result is `/srv/old`.
     private func foldersLeftBehind(by setting: Item) -> [DesertedPlace] {
-        guard let oldPaths = setting.namedFolders, let newPaths = later[setting.id]?.namedFolders else {
+        guard let oldPaths = setting.namedFolders, let newPaths = laterByID[setting.id]?.namedFolders else {
             return []
         }
         let machine = setting.place
@@ -99,24 +93,18 @@ private struct Search {
         }
     }
 
-    /// Returns the folder's item from before the change, or nil if either survey lacks the folder.
     private func folderInBothSurveys(_ path: String, on machine: String) -> Item? {
         let label = "\(machine): folder \(path)"
-        return presentFolders.contains(label) ? oldFolders[label] : nil
+        return laterFolderLabels.contains(label) ? oldFoldersByLabel[label] : nil
     }
 
-    /// Whether the change has created this folder for data.
-    ///
     /// A new folder in which Ansible has installed a file is taken for a folder of settings or programs.
     private func isNewDataFolder(_ path: String, on machine: String) -> Bool {
         let label = "\(machine): folder \(path)"
-        guard oldFolders[label] == nil, presentFolders.contains(label) else { return false }
+        guard oldFoldersByLabel[label] == nil, laterFolderLabels.contains(label) else { return false }
         return !origins.newlyInstalled.contains { $0.isAt(path) }
     }
 
-    /// Returns the data files in `folder` that belong to a service.
-    ///
-    /// Files in a subfolder are left out if that subfolder is in `pathsInUse`.
     private func filesOfServices(in folder: String, on machine: String, outside pathsInUse: Set<String>)
         -> [LabFile]
     {

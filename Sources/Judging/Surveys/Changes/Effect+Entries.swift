@@ -1,12 +1,9 @@
 import Basics
 
 extension [Effect] {
-    /// The most overwritten columns that are suggested one by one for `--may-differ`.
-    ///
-    /// With more columns, the suggestions name tables instead, so that the command stays short.
+    /// With more overwritten columns, the suggestions name tables instead, so that the command stays short.
     private static let mostColumnEntries = 3
-    /// If at least this many tables have the same prefix, such as `ir_`, one `--may-differ` entry covers them all.
-    private static let fewestSimilarTables = 3
+    private static let fewestTablesToShareEntry = 3
 
     /// The `--may-differ` arguments, called entries, with which the user can allow all these losses.
     ///
@@ -21,19 +18,15 @@ extension [Effect] {
         return (otherEntries + Self.shortenedEntries(for: rewrites)).distinct
     }
 
-    /// Returns one `--may-differ` entry for each table with overwritten values.
-    ///
-    /// Many tables with the same prefix share one entry, such as `ir_*`.
     private static func shortenedEntries(for rewrites: [Effect]) -> [String] {
         let similarTables = Dictionary(grouping: rewrites.map(\.item), by: \.entryForSimilarTables)
         return rewrites.map { rewrite in
             if let sharedEntry = rewrite.item.entryForSimilarTables,
-                similarTables[sharedEntry, default: []].count >= fewestSimilarTables
+                similarTables[sharedEntry, default: []].count >= fewestTablesToShareEntry
             {
                 return sharedEntry
             }
-            // Each overwritten column has its own `--may-differ` argument. Replace several with one for the table,
-            // which allows other values but no deleted rows.
+            // An entry for the table's values allows other values, but no deleted rows.
             let entriesOfColumns = rewrite.entries
             return entriesOfColumns.count == 1 ? entriesOfColumns[0] : rewrite.item.label(of: .values)
         }

@@ -1,8 +1,7 @@
 import Basics
 
 extension Effect {
-    /// If the folder of one program has more effects than this, they are joined into one effect.
-    private static let mostEffectsOfAProgram = 8
+    private static let mostEffectsListedForAProgram = 8
 
     /// Joins the many file changes of a program's upgrade into one effect, to keep the report short.
     ///
@@ -18,7 +17,6 @@ extension Effect {
         return others + joined
     }
 
-    /// Returns the path of each file and of every folder above it, in the form `app:/srv/album`.
     private static func pathsLeading(to files: [LabFile]) -> Set<String> {
         var result: Set<String> = []
         for file in files {
@@ -27,11 +25,9 @@ extension Effect {
         return result
     }
 
-    /// Whether the changes to the files of one folder look like the upgrade of a program.
-    ///
-    /// An upgrade affects many files, and edits at least one. An installation or a removal edits none.
+    /// An upgrade edits at least one file, while an installation or a removal edits none.
     private static func looksLikeUpgrade(_ effectsInFolder: [Effect]) -> Bool {
-        let affectsManyFiles = effectsInFolder.count > mostEffectsOfAProgram
+        let affectsManyFiles = effectsInFolder.count > mostEffectsListedForAProgram
         return affectsManyFiles && effectsInFolder.contains { $0.kind == .changed }
     }
 
@@ -45,7 +41,6 @@ extension Effect {
         return pathsBelowTopFolder.first { !dataFolders.contains($0) }
     }
 
-    /// Creates one effect for the innermost folder that contains all the given files.
     private init(joining files: [Effect]) {
         let first = files[0].item
         let sharedPath = Self.prefixes(of: first.name).last { folder in
@@ -56,7 +51,6 @@ extension Effect {
         count = files.count
     }
 
-    /// Says how many effects there are of each kind, such as `9 changed, 2 removed`.
     private static func countsByKind(of effects: [Effect]) -> String {
         let verbs: KeyValuePairs<Kind, String> = [.changed: "changed", .added: "added", .removed: "removed"]
         var counts: [String] = []

@@ -23,23 +23,18 @@ extension Effect {
         return named.map(\.withoutPrivateDetails) + counted
     }
 
-    /// Whether the name of this effect's item may be shown, because it comes from a database schema or a playbook.
-    ///
-    /// - Parameter installed: The paths that Ansible tasks have installed.
     private func hasSafeName(installed: Set<String>) -> Bool {
         let isDatabaseOfServer = item.about["database"] != nil
         return Self.kindsWithSafeNames.contains(item.kind) || installed.contains(item.name)
             || isDatabaseOfServer
     }
 
-    /// A copy of this effect without any text that could show a user's path or value.
     private var withoutPrivateDetails: Effect {
         var safe = self
-        // Shorten `table notes (anna.db)` to `table notes`. An SQLite database is named after its file, which may be
-        // private.
+        // An SQLite database is named after its file, which may be private. So shorten `table notes (anna.db)` to `table
+        // notes`.
         if item.server == nil { safe.what = what.replacing(/(?s) \(.*/, with: "") }
-        // The detail may contain a private path, as in `moved to /home/anna`. Replace it with a general word, such as
-        // `changed`.
+        // The detail may contain a private path, as in `moved to /home/anna`.
         if kind == .notSeen || item.kind.isInFolder || detail.contains(/\/|moved to/) {
             safe.detail = kind.verb
         }

@@ -14,7 +14,6 @@ package struct Effect: Sendable {
     package var entries: [String] = []
     /// The number of items that the effect covers.
     package internal(set) var count = 1
-    /// Whether the effect concerns only one column of a table.
     private(set) var isOfColumn = false
     /// Whether values were overwritten in rows that still exist.
     package private(set) var isRewrite = false
@@ -23,7 +22,7 @@ package struct Effect: Sendable {
         self.kind = kind
         self.item = item
         self.detail = detail
-        what = item.title
+        what = item.titleInReport
     }
 
     init(_ kind: Kind, column: String, of table: LabSurvey.Item, _ detail: String = "") {
@@ -50,7 +49,6 @@ package struct Effect: Sendable {
         return [headline(for: differences)] + lines.prefix(3) + more
     }
 
-    /// Returns a few words that say what kind of harm the differences are.
     private static func headline(for differences: [SurveyComparison.ItemFinding]) -> String {
         let areAllBrokenSafeguards = differences.allSatisfy { $0.lapse != nil }
         if areAllBrokenSafeguards { return "the data is less safe than before" }
@@ -77,10 +75,8 @@ package struct Effect: Sendable {
         return result
     }
 
-    /// A grouping key: files share it if they are in the same folder and have the same effect.
     private var keyForJoining: [String] { [item.family, detail, "\(kind)"] }
 
-    /// Turns this effect on one file into an effect on the file's folder, such as `12 files deleted`.
     private func forFolder(fileCount: Int) -> Effect {
         // The effect on a new file usually has no detail.
         let verb = detail.isEmpty ? "added" : detail
@@ -88,27 +84,22 @@ package struct Effect: Sendable {
         joined.count = fileCount
         joined.what = folderTitle
         joined.detail = "\(fileCount.counting("file")) \(verb)"
-        // If the file needed a `--may-differ` entry, one entry for the folder now covers all the files.
         if !entries.isEmpty { joined.entries = [folderTitle] }
         return joined
     }
 
-    /// The report's name for the folder of this effect's file, such as `app: folder /srv/album`.
     private var folderTitle: String {
         // Without a slash, the file is at the top of its parent, such as a volume.
         guard let lastSlash = item.name.lastIndex(of: "/") else { return item.parentID ?? what }
         return "\(item.place): folder \(item.name[..<lastSlash])"
     }
 
-    /// Turns one finding of a survey comparison into effects.
-    ///
-    /// There is usually one effect. A table with deleted rows and also overwritten rows gets two: one for each problem.
+    /// A table with deleted rows and also overwritten rows gets two effects; any other finding gets one.
     private static func effects(_ kind: Kind, of finding: SurveyComparison.ItemFinding) -> [Effect] {
         let differsOnlyInRows = finding.isOfRecords
         guard let rewrite = finding.rewrite, differsOnlyInRows, let rowCount = finding.item.count else {
             return [Effect(kind, of: finding)]
         }
-        // `rewrite.rows` is the number of overwritten rows, and `rewrite.missingRows` the number of deleted rows.
         let overwriting = ItemChange.otherRows(rewrite.rows, of: rowCount, columns: rewrite.columns)
         var overwrittenValues = Effect(kind, of: .init(item: finding.item, changes: [overwriting]))
         overwrittenValues.isRewrite = true
@@ -116,27 +107,22 @@ package struct Effect: Sendable {
             let loss = ItemChange.fewer(had: rowCount, has: rowCount - rewrite.missingRows)
             return [Effect(kind, of: .init(item: finding.item, changes: [loss])), overwrittenValues]
         }
-        // `missingRows` leaves out rows that the app deletes by itself, so a table can shrink although it is 0.
-        // `overwrittenValues` would not mention the lower row count, but `finding` does.
+        // Rows that the app deletes by itself do not count as missing, so the table may still have shrunk. Only the whole
+        // finding mentions that.
         if finding.hasShrunk { return [Effect(kind, of: finding)] }
         return [overwrittenValues]
     }
 
-    /// Creates the effect for a finding, with at most three of its differences as the detail.
     private init(_ kind: Kind, of finding: SurveyComparison.ItemFinding) {
         var details = finding.changes.map { Self.words(for: $0, of: finding.item) }
         if let doubt = finding.doubt { details.append(doubt.words) }
         self.init(kind, finding.item, details.distinct.prefix(3).joined(separator: ", "))
         entries = Self.entries(allowing: finding)
-        // A dropped column is shown under its own label, such as `db: column users.fax`, and not under its table's
-        // label.
-        // Its `--may-differ` entry is exactly that label.
+        // A dropped column is shown under its own label, such as `db: column users.fax`, which is also its entry.
         if case .lostColumn = finding.changes.first { what = entries[0] }
     }
 
-    /// Returns the narrowest arguments for `--may-differ` that allow this finding.
-    ///
-    /// Each argument is the label of an item, or of something in it such as a column. The result is never empty.
+    /// The result is never empty.
     private static func entries(allowing finding: SurveyComparison.ItemFinding) -> [String] {
         let item = finding.item
         let couldNotBeCompared = finding.changes.isEmpty
@@ -150,20 +136,14 @@ package struct Effect: Sendable {
         return finding.changes.flatMap { entries(allowing: $0, of: item) }.distinct
     }
 
-    /// Returns the arguments for `--may-differ` that allow one difference.
-    ///
-    /// If possible, they name only a part of the item, such as one column.
     private static func entries(allowing change: ItemChange, of item: LabSurvey.Item) -> [String] {
         switch change {
-        // Values were overwritten in known columns, so each of those columns gets an entry.
         case .otherRows(_, _, let columns) where !columns.isEmpty: columns.map { item.label(of: .column($0)) }
-        // One column, field or safeguard is affected, so the entry names only that.
         case .lostColumn, .lostPart, .otherPart, .hidden, .unprotected: [item.label(of: change.aspect)]
         default: [item.label]
         }
     }
 
-    /// Describes one difference, such as `50 of 200 rows are gone`.
     private static func words(for change: ItemChange, of item: LabSurvey.Item) -> String {
         func share(_ some: Int, of all: Int) -> String {
             "\(some.withCommas) of \(all.counting(item.kind.member)) \(some == 1 ? "is" : "are")"
@@ -183,9 +163,7 @@ package struct Effect: Sendable {
         }
     }
 
-    /// Describes a dropped table or column, such as `dropped with 3 rows`.
-    ///
-    /// - Parameter count: How many rows the table had in the lab, or how many values the column had; nil if unknown.
+    /// `count` is nil if it is not known how many rows or values there were.
     private static func wordsForDrop(of count: Int?, noun: String) -> String {
         guard let count else { return "dropped" }
         if count == 0 { return "dropped, and production may have \(noun)s in it" }
@@ -194,8 +172,7 @@ package struct Effect: Sendable {
 }
 
 extension LabSurvey.Item {
-    /// The item's name in the report, with its database or volume: `office: table invoices (books)`.
-    fileprivate var title: String {
+    fileprivate var titleInReport: String {
         let shortLabel =
             switch kind {
             case .file where name.hasPrefix("/"): "\(place): \(name)"

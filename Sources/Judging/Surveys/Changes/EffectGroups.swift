@@ -8,24 +8,19 @@ package struct EffectGroups {
     }
 
     private let kept: KeptData
-    /// The names of the units and containers, by their machines.
-    private let services: [String: Set<String>]
-    /// The service that owns a file, by the file's id.
-    private let owners: [String: String]
+    private let serviceStemsByMachine: [String: Set<String>]
+    private let ownersByFileID: [String: String]
 
-    /// Collects the services of the lab before and after a change, and the files that they own.
     package init(of change: HarmlessEffects) {
         kept = change.kept
         let allItems = change.first.items + change.last.items
         let programs = allItems.filter { [.unit, .container].contains($0.kind) }
         let programsByMachine = Dictionary(grouping: programs, by: \.place)
-        services = programsByMachine.mapValues { programs in Set(programs.map(\.serviceStem)) }
+        serviceStemsByMachine = programsByMachine.mapValues { programs in Set(programs.map(\.serviceStem)) }
         let allFiles = LabFile.all(in: change.first) + LabFile.all(in: change.last)
-        owners = Self.owners(of: allFiles, among: programs)
+        ownersByFileID = Self.owners(of: allFiles, among: programs)
     }
 
-    /// Returns the bare name of the service that owns each file, such as `redis`, by the file's id.
-    ///
     /// If several services own a file, the first in alphabetical order is used.
     private static func owners(of files: [LabFile], among programs: [LabSurvey.Item]) -> [String: String] {
         let programsByService = Dictionary(grouping: programs, by: \.service)
@@ -45,7 +40,6 @@ package struct EffectGroups {
         return "\(item.place): \(service(of: item) ?? "other changes")"
     }
 
-    /// Returns the noun that is used to count effects like this one, such as `table` or `file`.
     package func noun(for effect: Effect) -> String {
         if effect.isOfColumn { return "column" }
         if effect.item.isPackage { return "package" }
@@ -69,27 +63,22 @@ package struct EffectGroups {
         }
     }
 
-    /// Returns the name under which the report groups an item, such as `nginx`; nil if no service is found for it.
     private func service(of item: LabSurvey.Item) -> String? {
         if item.isPackage { return "packages" }
         if item.place == "kubernetes" { return item.kubernetesNamespace.map { "namespace \($0)" } }
         if [.unit, .timer, .container].contains(item.kind) { return item.serviceStem }
-        return owners[item.id] ?? service(namedInPathOf: item)
+        return ownersByFileID[item.id] ?? service(namedInPathOf: item)
     }
 
-    /// Finds a service by its name in the item's path, such as `nginx` in `/etc/nginx`.
-    ///
-    /// Only services on the item's machine count.
     private func service(namedInPathOf item: LabSurvey.Item) -> String? {
         // A port has no path, so the name of the unit that listens on it is used.
         let path = item.kind == .port ? item.about["unit", default: ""] : item.name
         let names = path.split(separator: "/").map(LabSurvey.Item.stem)
-        return names.first { services[item.place]?.contains($0) == true }
+        return names.first { serviceStemsByMachine[item.place]?.contains($0) == true }
     }
 }
 
 extension LabSurvey.Item {
-    /// The beginning of the name of an item that stands for a Debian package.
     static let packagePrefix = "package "
 
     /// Whether this item is a table of the user's apps, and not the drill's own table of test records.
@@ -104,6 +93,5 @@ extension LabSurvey.Item {
     /// The short service name of this unit or container, such as `redis` for `redis@cache.service`.
     fileprivate var serviceStem: String { about["project"] ?? Self.stem(of: name[...]) }
 
-    /// Returns a name up to its first `@` or `.`, such as `redis` for `redis@cache.service`.
     fileprivate static func stem(of name: Substring) -> String { String(name.prefix { !"@.".contains($0) }) }
 }

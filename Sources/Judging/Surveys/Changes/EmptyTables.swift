@@ -14,8 +14,7 @@ package struct EmptyTables {
 
     /// Returns the empty tables, grouped by their databases.
     ///
-    /// `effects` shows which tables and databases the change has altered. Altered tables are listed first, because an
-    /// untested migration is most likely to harm them in production.
+    /// Altered tables are listed first, because an untested migration is most likely to harm them in production.
     package static func all(in data: DataItems, after effects: [Effect], churn: Churn) -> [EmptyTables] {
         let alteredIDs = Set(effects.map(\.item.id))
         let alteredDatabases = Set(effects.compactMap(\.item.parentID))
@@ -30,7 +29,6 @@ package struct EmptyTables {
         }
     }
 
-    /// Whether an item is a table of the user's apps that has no rows, and gains none in a quiet run.
     private static func isEmptyTableOfTheUser(_ item: LabSurvey.Item, churn: Churn) -> Bool {
         guard item.kind == .table, item.count == 0, !churn.hasGrown(item) else { return false }
         // "of large objects" is no real table. The survey adds it to every PostgreSQL database.

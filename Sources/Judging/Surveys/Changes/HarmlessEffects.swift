@@ -10,10 +10,8 @@ package struct HarmlessEffects {
     let first: LabSurvey
     /// The survey after the change.
     let last: LabSurvey
-    /// The items before the change, by their ids.
-    private let earlier: [String: Item]
-    /// The items after the change, by their ids.
-    private let later: [String: Item]
+    private let earlierByID: [String: Item]
+    private let laterByID: [String: Item]
     package let kept: KeptData
     private let origins: Origins
     package let churn: Churn
@@ -24,17 +22,17 @@ package struct HarmlessEffects {
         kept = KeptData(from: first, to: last, origins: origins, churn: churn)
         self.origins = origins
         self.churn = churn
-        earlier = first.itemsByID
-        later = last.itemsByID
+        earlierByID = first.itemsByID
+        laterByID = last.itemsByID
     }
 
     /// All harmless effects, before the effects on the files of one folder are joined for the report.
     package var each: [Effect] {
         let onTables = kept.tables.flatMap(effects)
-        let onOldItems = first.items.filter(isListed).compactMap(effect)
+        let onOldItems = first.items.filter(isWorthListing).compactMap(effect)
         let onPackageFiles = packageFileEffects
         let packageFileLabels = Set(onPackageFiles.map(\.item.label))
-        let otherAdditions = additions.filter { !packageFileLabels.contains($0.item.label) }
+        let otherAdditions = outermostAdditions.filter { !packageFileLabels.contains($0.item.label) }
         return onTables + packageEffects + onOldItems + onPackageFiles + otherAdditions
     }
 
@@ -43,7 +41,7 @@ package struct HarmlessEffects {
 
     /// Whether nothing has changed on a machine that may affect its boot, except in the built-in cluster's own folders.
     var leavesMachinesAlone: Bool {
-        let impact = Impact(of: CaseHistory(), from: earlier, to: later, churn: churn)
+        let impact = Impact(of: CaseHistory(), from: earlierByID, to: laterByID, churn: churn)
         guard let (changed, added) = impact.changesOnMachines else { return false }
         return (changed + added).allSatisfy { origins.ofTheBase.contains(where: $0.name.isAt) }
     }
@@ -74,17 +72,15 @@ package struct HarmlessEffects {
         }
     }
 
-    /// Whether an item is a settings file that the change has created or edited.
     private func isWrittenSetting(_ item: Item) -> Bool {
         let isSettingsFile = item.kind == .file && !kept.data.ids.contains(item.id)
-        guard isSettingsFile, isListed(item) else { return false }
+        guard isSettingsFile, isWorthListing(item) else { return false }
         let changesInQuietRun = churn.added.contains(item.id) || churn.changes[item.id] != nil
-        let isNewOrEdited = earlier[item.id]?.facts != item.facts
+        let isNewOrEdited = earlierByID[item.id]?.facts != item.facts
         return isNewOrEdited && !changesInQuietRun
     }
 
-    /// Whether the effects on an item are worth showing to the user.
-    private func isListed(_ item: Item) -> Bool {
+    private func isWorthListing(_ item: Item) -> Bool {
         let isCacheOrBackup = item.looksLike != nil
         if isCacheOrBackup || item.isStorageOfServer { return false }
         let comesAndGoesByItself = churn.isPassing(item)
@@ -111,11 +107,10 @@ package struct HarmlessEffects {
         return effects
     }
 
-    /// One effect for each Debian package that was installed, removed or given another version.
     private var packageEffects: [Effect] {
         var effects: [Effect] = []
         for root in first.items {
-            guard let oldVersions = root.packages, let newVersions = later[root.id]?.packages else {
+            guard let oldVersions = root.packages, let newVersions = laterByID[root.id]?.packages else {
                 continue
             }
             let names = Set(oldVersions.keys).union(newVersions.keys)
@@ -135,7 +130,6 @@ package struct HarmlessEffects {
         return Effect(.changed, item, "was \(oldVersion), is \(newVersion)")
     }
 
-    /// One effect for each file that belongs to a Debian package, and that the change has edited or removed.
     private var packageFileEffects: [Effect] {
         let findings = last.items.flatMap(\.packageFindings).filter { churn.changes[$0.item.id] == nil }
         return findings.map { finding in
@@ -147,10 +141,9 @@ package struct HarmlessEffects {
 
     // MARK: Items that existed before the change
 
-    /// Returns what the change has done to an item that existed before it; nil if there is nothing to report.
     private func effect(on old: Item) -> Effect? {
         if let moved = kept.moves[old.id] { return move(of: old, to: moved) }
-        guard let new = later[old.id] else { return removal(of: old) }
+        guard let new = laterByID[old.id] else { return removal(of: old) }
         guard old != new else { return nil }
         let edit = ItemEdit(old: old, new: new, kept: kept, churn: churn)
         let phrases = edit.phrases
@@ -159,32 +152,26 @@ package struct HarmlessEffects {
         return Effect(.changed, old, phrases.prefix(3).joined(separator: ", ") + more)
     }
 
-    /// Returns the effect `removed` for a missing item.
-    ///
     /// Returns nil if the item is reported elsewhere, or if the survey may have failed to read it.
     private func removal(of old: Item) -> Effect? {
         if isRemovalReportedElsewhere(old) { return nil }
-        // The item may still exist if the last survey could not read its place.
         let mayOnlyBeUnread = last.mayLack(old, unlike: first)
         return mayOnlyBeUnread ? nil : Effect(.removed, old, "removed")
     }
 
-    /// Whether another line of the report already covers this missing item.
     private func isRemovalReportedElsewhere(_ old: Item) -> Bool {
         // In Kubernetes, the report lists the removed claim instead of its volume.
         let isVolumeOfClaim = old.claim != nil
         if isListedAmongLosses(old) || isVolumeOfClaim { return true }
         // If the folder, database or server around the item was removed too, the report lists only that.
-        return old.idsOfParents.contains { id in earlier[id] != nil && later[id] == nil }
+        return old.idsOfParents.contains { id in earlierByID[id] != nil && laterByID[id] == nil }
     }
 
-    /// Whether a missing item belongs in the report's list of losses.
     private func isListedAmongLosses(_ old: Item) -> Bool {
         let isData = kept.data.ids.contains(old.id)
         return isData || kept.findings.contains { $0.item.id == old.id }
     }
 
-    /// Returns the effect for an item that was renamed or moved; nil if the item only seems to have moved.
     private func move(of old: Item, to new: Item) -> Effect? {
         if onlySeemsMoved(old, to: new) { return nil }
         let isInSamePlace = old.family == new.family
@@ -193,19 +180,16 @@ package struct HarmlessEffects {
         return Effect(.changed, old, "moved to \(otherMachine)\(Self.destination(of: old, movedTo: new))")
     }
 
-    /// Whether an item has a new id, but has not really moved.
-    ///
-    /// An id includes the item's parent. So a table gets a new id when its database is renamed.
+    /// An id includes the item's parent, so a table gets a new id when its database is renamed.
     private func onlySeemsMoved(_ old: Item, to new: Item) -> Bool {
         guard old.label == new.label else { return false }
         guard let oldParentID = old.parentID else { return true }
-        let isOldParentGone = later[oldParentID] == nil
+        let isOldParentGone = laterByID[oldParentID] == nil
         // A folder that a container begins to mount becomes the new parent of its files, although their paths stay.
         let hasAbsolutePath = old.name.hasPrefix("/")
         return isOldParentGone || hasAbsolutePath
     }
 
-    /// Names the place to which an item has moved, such as a file's new folder or a table's new database.
     private static func destination(of old: Item, movedTo new: Item) -> String {
         let newParent = new.within
         if old.kind == .file {
@@ -219,8 +203,7 @@ package struct HarmlessEffects {
 
     // MARK: New items
 
-    /// One effect for each new item, except for the items inside a new folder, database or server.
-    private var additions: [Effect] {
+    private var outermostAdditions: [Effect] {
         let newItems = itemsAddedByTheChange
         let movedIDs = Set(kept.moves.values.map(\.id))
         // Outside the data folders, a survey omits a folder such as /etc/nginx while it has only unchanged files of
@@ -235,14 +218,13 @@ package struct HarmlessEffects {
         return outermost.map { Effect(.added, $0, Self.size(of: $0, among: newItems)) }
     }
 
-    /// The items that are new after the change, except for those that also appear in a quiet run.
     private var itemsAddedByTheChange: [Item] {
         let foldersGrownInQuietRun = Set(churn.added.compactMap(\.outerFolder))
         return last.items.filter { item in
-            guard earlier[item.id] == nil, !churn.added.contains(item.id) else { return false }
+            guard earlierByID[item.id] == nil, !churn.added.contains(item.id) else { return false }
             guard !Self.isTestData(item, in: foldersGrownInQuietRun) else { return false }
             // A file that an Ansible task has installed is always listed, even if it looks like a cache.
-            return isListed(item) || origins.newlyInstalled.contains(item.name)
+            return isWorthListing(item) || origins.newlyInstalled.contains(item.name)
         }
     }
 
@@ -250,8 +232,6 @@ package struct HarmlessEffects {
     ///
     /// The clients choose new names in each sandbox, so a quiet run shows only where they write. Any new item in those
     /// folders is assumed to be theirs.
-    ///
-    /// - Parameter grownFolders: The folders that gained items in a quiet run.
     private static func isTestData(_ item: Item, in grownFolders: Set<String>) -> Bool {
         // Only a server's secrets, as in Vault, and the files in volumes are considered as possible test data.
         let isSecretOfServer = item.kind == .secret && item.server != nil
@@ -274,7 +254,6 @@ package struct HarmlessEffects {
 }
 
 extension LabSurvey.Item {
-    /// The ids of the folder, the database and the server that contain this item.
     fileprivate var idsOfParents: [String] { [folderID, parentID, server].compactMap(\.self) }
 }
 

@@ -19,9 +19,6 @@ extension KeptData {
         return warnings
     }
 
-    /// Returns the folders that still hold data, but whose paths were removed from a settings file.
-    ///
-    /// - Parameter later: The items after the change, by their ids.
     private func forgottenFolders(of setting: LabSurvey.Item, later: [String: LabSurvey.Item]) -> [String] {
         guard let namedBefore = setting.namedFolders, let stillNamed = later[setting.id]?.namedFolders else {
             return []

@@ -24,10 +24,8 @@ package struct KeptData: Sendable {
     ///
     /// Restarted units are left out.
     let endedUnits: Set<String>
-    /// The checksums of all commits in each Git repository that received a push during the change.
-    private let commits: Set<UInt32>
+    private let commitsOfPushedRepositories: Set<UInt32>
 
-    /// Reduces the surveys before (`first`) and after (`last`) a change to their data.
     package init(from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
         let first = first.withoutCountersOfRepositories(addedIn: last)
         let earlier = first.itemsByID
@@ -36,7 +34,7 @@ package struct KeptData: Sendable {
         changedSetting = impact.changedSetting(
             among: Self.idsOfSettings(in: [first, last], origins: origins))
         endedUnits = last.unitsThatEnded(since: first)
-        commits = last.commitsOfPushedRepositories(since: earlier)
+        commitsOfPushedRepositories = last.commitsOfPushedRepositories(since: earlier)
 
         data = DataItems(in: first, origins: origins)
         let located = LocatedData(data, from: first, to: last, origins: origins, churn: churn)
@@ -50,19 +48,11 @@ package struct KeptData: Sendable {
         after.unread = last.unread
     }
 
-    /// Returns the ids of the settings files in the surveys, including those that the change has installed.
     private static func idsOfSettings(in surveys: [LabSurvey], origins: Origins) -> Set<String> {
         let files = surveys.flatMap { LabFile.all(in: $0) }
         return Set(files.filter(origins.afterTheChange.isSetting).map(\.item.id))
     }
 
-    /// Fills ``before`` and ``after`` with the machines and the data, such as tables and files.
-    ///
-    /// - Parameters:
-    ///   - first: The survey before the change.
-    ///   - located: Finds each item after the change, even if it has moved.
-    ///   - origins: Tells which values of a Secret are in Git, and so are not data.
-    ///   - grownTables: The tables to which columns or rows may have moved.
     private mutating func addMachinesAndData(
         of first: LabSurvey, located: LocatedData, origins: Origins, grownTables: [GrownTable]
     ) {
@@ -92,13 +82,9 @@ package struct KeptData: Sendable {
             guard !churn.boot.late.contains(item.label) else { continue }
             before.items.append(item)
         }
-        // The comparison reports each service that is in `before` but not in `after`.
         after.items += booted.items.filter { kinds.contains($0.kind) }
     }
 
-    /// Returns the new tables and the tables with new columns.
-    ///
-    /// A renamed or moved table is left out.
     private func tablesWithNewColumns(in last: LabSurvey, since earlier: [String: Item]) -> [GrownTable] {
         let movedIDs = Set(moves.values.map(\.id))
         var grownTables: [GrownTable] = []
@@ -119,9 +105,7 @@ package struct KeptData: Sendable {
         before.items.append(old.onlyContent.holding(tables.filter { moves[$0.id] == nil }))
     }
 
-    /// Adds the old version of an item to ``before``, and the new one to ``after``.
-    ///
-    /// Harmless differences, such as new lines in a file, are removed first.
+    /// Harmless differences, such as new lines in a file, are removed before the two versions are added.
     private mutating func add(_ oldItem: Item, as newItem: Item, origins: Origins, grownTables: [GrownTable])
     {
         var old = oldItem.onlyContent
@@ -141,15 +125,12 @@ package struct KeptData: Sendable {
         after.items.append(new)
     }
 
-    /// Whether both versions of a file are text, and the new version has every line of the old one.
     private static func hasKeptAllLines(_ old: Item, in new: Item) -> Bool {
         guard let oldLines = old.lines, let newLines = new.lines else { return false }
         return oldLines.count(missingFrom: newLines) == 0
     }
 
-    /// Returns the fields of the old secret for which a difference means lost data.
-    ///
-    /// The result maps each field's name to the digest of its value.
+    /// Returns the digests of those fields of the old secret for which a difference means lost data.
     private static func fieldsToCompare(ofSecret old: Item, with new: Item, origins: Origins)
         -> [String: String]
     {
@@ -159,9 +140,7 @@ package struct KeptData: Sendable {
         return fieldsWithLostPasswords(of: old, in: new, origins: origins)
     }
 
-    /// Returns the fields of a Kubernetes Secret that had a password which the new version lacks.
-    ///
-    /// Any long word that is not in Git is taken for a password. It is not lost if it has moved to another field.
+    /// Any long word that is not in Git is taken for a password, which is not lost if it has moved to another field.
     private static func fieldsWithLostPasswords(of old: Item, in new: Item, origins: Origins)
         -> [String: String]
     {
@@ -172,7 +151,6 @@ package struct KeptData: Sendable {
         }
     }
 
-    /// Returns the old fields of a secret, without the renamed ones.
     private static func fieldsNotRenamed(of old: Item, in new: Item) -> [String: String] {
         let newFields = new.parts.filter { field, _ in old.parts[field] == nil }
         let digestsOfNewFields = Set(newFields.values)
@@ -182,9 +160,6 @@ package struct KeptData: Sendable {
         }
     }
 
-    /// Adds both versions of a table, and reports the losses that a comparison of its rows cannot find.
-    ///
-    /// - Parameter grownTables: The other tables to which columns or rows may have moved.
     private mutating func addTable(_ old: Item, as new: Item, grownTables: [GrownTable]) {
         let table = AlteredTable(from: old, to: new, beside: grownTables)
         tables.append(table)
@@ -198,7 +173,6 @@ package struct KeptData: Sendable {
         }
     }
 
-    /// Adds both versions of a table to ``before`` and ``after``, with only the rows and columns that can be compared.
     private mutating func addForComparingRows(_ table: AlteredTable) {
         var old = table.old
         var new = table.new
@@ -211,7 +185,7 @@ package struct KeptData: Sendable {
         }
         // After a push, a Git server such as Gitea updates the commit ids in its tables, which is no loss. Set the old
         // cells of those rows to NULL, because the comparison lets a NULL cell get any value.
-        old.emptyRows(thatFollow: commits, in: new)
+        old.emptyRows(thatFollow: commitsOfPushedRepositories, in: new)
         // Do not compare moved or dropped columns. A moved column is no loss, and a dropped column is reported below.
         old.absentColumns = Set(table.dropped + table.moved.keys)
         for column in table.dropped {
@@ -221,8 +195,6 @@ package struct KeptData: Sendable {
         after.items.append(new)
     }
 
-    /// Reports a partition that was detached from its table.
-    ///
     /// A detached partition keeps its rows, but the app no longer finds them.
     private mutating func reportIfDetached(_ old: Item, as new: Item) {
         guard let parentName = old.partitionOf?.last else { return }
@@ -233,11 +205,8 @@ package struct KeptData: Sendable {
         }
     }
 
-    /// Returns the new name of a table, or `oldName` if it was not renamed.
-    ///
-    /// - Parameter neighbour: Any table of the same database.
+    /// `neighbour` is any table of the same database.
     private func nameAfterTheChange(ofTable oldName: String, beside neighbour: Item) -> String {
-        // `moves` needs the table's id. A copy of the neighbour with the table's name has that id.
         var table = neighbour
         table.name = oldName
         return moves[table.id]?.name ?? oldName
@@ -249,8 +218,6 @@ package struct KeptData: Sendable {
 }
 
 extension LabSurvey {
-    /// Returns the ids of the units that ran in the earlier survey, and have since exited by themselves.
-    ///
     /// A unit that was restarted in between has another start time, and is left out.
     fileprivate func unitsThatEnded(since earlier: LabSurvey) -> Set<String> {
         let running = earlier.items(.unit).filter { $0.states.contains(.runs) }

@@ -2,10 +2,8 @@
 struct LocatedData {
     private typealias Item = LabSurvey.Item
 
-    /// The items after the change, by their ids.
-    ///
-    /// Unreachable data is left out, such as the files in a volume that is no longer mounted.
-    private var later: [String: Item]
+    /// Data that its service cannot reach is left out, such as the files in a volume that is no longer mounted.
+    private var reachableByID: [String: Item]
     private(set) var moves: Moves
     /// One finding for each volume or folder that is no longer used, unless most of its data has moved elsewhere.
     private(set) var findings: [SurveyComparison.ItemFinding] = []
@@ -14,13 +12,11 @@ struct LocatedData {
     /// The ids of the files that a container no longer sees.
     private(set) var hiddenIDs: Set<String> = []
 
-    /// Looks for each item of `data` in the surveys before (`first`) and after (`last`) a change.
     init(_ data: DataItems, from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
         let deserted = DesertedPlace.all(of: data, from: first, to: last, origins: origins)
-        // Data counts as missing if its service no longer uses the volume or folder.
         var reachable = last.itemsByID
         for item in data.contents(of: deserted.flatMap(\.files)) { reachable[item.id] = nil }
-        later = reachable
+        reachableByID = reachable
 
         let search = HiddenData.Search(from: first, to: last)
         let lasting = data.files.filter { !churn.isPassing($0.item) }
@@ -33,10 +29,10 @@ struct LocatedData {
         moves = Moves(of: missing, among: Self.newItems(in: last, since: first))
         for hidden in outOfSight where isMostlyKept(data.contents(of: hidden.files)) {
             let copied = hidden.files.filter { moves.newItemsByOldID[$0.item.id] != nil }
-            for item in data.contents(of: copied) { later[item.id] = nil }
+            for item in data.contents(of: copied) { reachableByID[item.id] = nil }
         }
         // An item that still exists has not moved. For example, a database stays when some of its tables move.
-        moves.remove { [later] oldID in later[oldID] != nil }
+        moves.remove { [reachableByID] oldID in reachableByID[oldID] != nil }
 
         for place in deserted { reportIfMostlyLost(place, contents: data.contents(of: place.files)) }
         reportHidden(among: lasting.filter { !reportedIDs.contains($0.item.id) }, of: data, search)
@@ -44,12 +40,11 @@ struct LocatedData {
         moves.remove(where: reportedIDs.contains)
     }
 
-    /// Reports the files that a container does not see in the place where they are now.
     private mutating func reportHidden(
         among files: [LabFile], of data: DataItems, _ search: HiddenData.Search
     ) {
         // A claim that no pod mounts may not be readable, and its files are still where they were.
-        let unreadRoots = files.map(\.root).filter { $0.claim != nil && later[$0.id] == nil }
+        let unreadRoots = files.map(\.root).filter { $0.claim != nil && reachableByID[$0.id] == nil }
         let unreadIDs = Set(unreadRoots.map(\.id))
         let all = search.hidden(among: files) { [moves] file in
             let id = moves.newItemsByOldID[file.item.id]?.id ?? file.item.id
@@ -63,7 +58,6 @@ struct LocatedData {
         }
     }
 
-    /// Returns the items that only the later survey has, except for caches and backups.
     private static func newItems(in last: LabSurvey, since first: LabSurvey) -> [Item] {
         let oldIDs = Set(first.items.map(\.id))
         return last.items.filter { !oldIDs.contains($0.id) && $0.looksLike == nil }
@@ -73,16 +67,14 @@ struct LocatedData {
     ///
     /// An item that was renamed or moved gets its old name back, so that the two versions can be compared.
     func laterVersion(of old: LabSurvey.Item) -> LabSurvey.Item? {
-        later[old.id] ?? moves.newItemsByOldID[old.id]?.named(like: old)
+        reachableByID[old.id] ?? moves.newItemsByOldID[old.id]?.named(like: old)
     }
 
-    /// Reports a volume or folder that is no longer used as lost, unless most of its data has moved elsewhere.
     private mutating func reportIfMostlyLost(_ place: DesertedPlace, contents: [Item]) {
         let topFolders = place.files.map(\.root)
-        let missingFolders = topFolders.filter { folder in later[folder.id] == nil }
+        let missingFolders = topFolders.filter { folder in reachableByID[folder.id] == nil }
         if isMostlyKept(contents) {
-            // Most data has moved to a new volume or folder, so the old one is no loss. Any file that has not moved
-            // is still reported, by `SurveyComparison`.
+            // Any file that has not moved is still reported, by `SurveyComparison`.
             excuseAbsence(of: missingFolders)
         } else {
             findings.append(.init(item: place.item.holding(contents), changes: [place.change]))
@@ -100,17 +92,15 @@ struct LocatedData {
             if hasNewName { continue }
             // If the survey does not list a folder's files, only the missing folder can show that they are lost.
             if folder.isSurveyedAsOneItem { continue }
-            later[folder.id] = folder
+            reachableByID[folder.id] = folder
         }
     }
 
-    /// Whether the change has kept more than half of the rows, keys and files in `contents`.
     private func isMostlyKept(_ contents: [Item]) -> Bool {
         var keptCount = 0
         var totalCount = 0
-        // Add up the rows, keys and files. A database would repeat the rows of its tables, and a sequence has no rows.
+        // A database would repeat the rows of its tables, and a sequence has no rows.
         for item in contents where ![.database, .sequence].contains(item.kind) {
-            // A table weighs as much as its rows. A single file has no `count`, and weighs 1.
             let size = item.count ?? 1
             totalCount += size
             let hasMoved = moves.newItemsByOldID[item.id] != nil
@@ -120,9 +110,9 @@ struct LocatedData {
         return 2 * keptCount > totalCount
     }
 
-    /// Whether the item belongs to a server that still exists, and that the later survey has read in full.
     private func hasReadableServer(_ item: Item) -> Bool {
-        guard let serverID = item.server, let server = later[serverID] ?? moves.newItemsByOldID[serverID]
+        guard let serverID = item.server,
+            let server = reachableByID[serverID] ?? moves.newItemsByOldID[serverID]
         else {
             return false
         }
@@ -131,7 +121,6 @@ struct LocatedData {
 }
 
 extension LabSurvey.Item {
-    /// Whether the survey records this folder as one item, and does not list the files in it.
     fileprivate var isSurveyedAsOneItem: Bool {
         let areFilesOnlyCounted = count != nil
         // A survey does not list the files in a folder that a program keeps rewriting. But if that program is a known
@@ -140,7 +129,7 @@ extension LabSurvey.Item {
         return areFilesOnlyCounted || hasNeitherFilesNorTables
     }
 
-    /// Returns a copy that has the name and the location of the old item, and therefore the same id.
+    /// Returns a copy that has the same id as the old item.
     fileprivate func named(like old: Self) -> Self {
         var item = self
         item.place = old.place

@@ -2,17 +2,12 @@
 ///
 /// For example, `users.city` has moved to `addresses` if a join still finds the city of each user.
 struct MovedColumn {
-    /// The columns by which a row of one table is matched with a row of another table, as in an SQL `JOIN`.
     private struct Join {
-        /// The join columns in the table that has lost the column.
         let sourceKey: Cells
-        /// The join columns in the other table.
         let targetKey: Cells
     }
 
-    /// The table that has lost the column, as it was before the change.
     private let old: LabSurvey.Item
-    /// The table that has lost the column, as it is after the change.
     private let new: LabSurvey.Item
     private let column: String
     /// For each row number in ``new``, the checksum of the value that this row used to have in the dropped column.
@@ -50,8 +45,7 @@ struct MovedColumn {
         guard let oldKeys = Cells(alwaysFilledColumns, of: old),
             let newKeys = Cells(alwaysFilledColumns, of: new)
         else { return nil }
-        // Equal rows should keep their order. `pair` takes the new rows from the end, so pass the old rows from the end
-        // too.
+        // Equal rows should keep their order. The new rows are taken from the end, so pass the old rows from the end too.
         return oldKeys.pair(oldKeys.rows.reversed(), with: Array(newKeys.rows), of: newKeys)
     }
 
@@ -63,22 +57,19 @@ struct MovedColumn {
         return columns.contains { name in
             // The first column is usually an id with the values 1, 2, 3 and so on, which could match by chance.
             let isProbablyID = name == other.columns?.first && name != column
-            return !isProbablyID && hasMoved(to: name, of: other)
+            return !isProbablyID && haveValuesMoved(to: name, of: other)
         }
     }
 
-    /// Whether the dropped values have moved to `otherColumn` of the table `other`.
-    private func hasMoved(to otherColumn: String, of other: LabSurvey.Item) -> Bool {
+    private func haveValuesMoved(to otherColumn: String, of other: LabSurvey.Item) -> Bool {
         guard let candidate = Cells([otherColumn], of: other), hasAllValues(candidate) else { return false }
         return joins(with: other).contains { join in findsEachValue(in: candidate, through: join) }
     }
 
-    /// Whether each value of the dropped column appears somewhere in the column `candidate`.
     private func hasAllValues(_ candidate: Cells) -> Bool {
         Set(valuesByRow.values).isSubset(of: candidate.rows.map { candidate[$0] })
     }
 
-    /// Returns the joins to try between the table that has lost the column and the other table.
     private func joins(with other: LabSurvey.Item) -> [Join] {
         let sharedColumns = new.columns(sharedWith: other)
         let sourceKeys = Self.possibleKeys(of: new, sharedColumns: sharedColumns)
@@ -88,16 +79,12 @@ struct MovedColumn {
         }
     }
 
-    /// Returns the cells on which a table could be joined: each column alone, and then all `sharedColumns` together.
     private static func possibleKeys(of table: LabSurvey.Item, sharedColumns: [String]) -> [Cells] {
         let singleColumns = (table.columns ?? []).map { [$0] }
         return (singleColumns + [sharedColumns]).compactMap { Cells($0, of: table) }
     }
 
-    /// Whether the join finds the dropped value of each row in the column `candidate`.
-    ///
-    /// For example, user 7 had `Oslo` in the dropped column `users.city`. The other table then needs a row with 7 in its
-    /// join column and `Oslo` in `candidate`.
+    /// If user 7 had `Oslo` in the dropped column, the other table needs a row with the key 7 and the value `Oslo`.
     private func findsEachValue(in candidate: Cells, through join: Join) -> Bool {
         // One side of the join must have unique values. Otherwise rows could match by chance.
         guard join.sourceKey.isKey || join.targetKey.isKey else { return false }

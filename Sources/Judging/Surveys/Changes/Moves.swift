@@ -5,27 +5,20 @@ struct Moves {
     /// The new version of each renamed or moved item, by the item's old id.
     private(set) var newItemsByOldID: [String: LabSurvey.Item] = [:]
 
-    /// Finds out to which new item each missing item has moved, if to any.
-    ///
-    /// - Parameters:
-    ///   - missing: The items of data that are no longer in their old place.
-    ///   - new: The items that the survey before the change did not have.
     init(of missing: [LabSurvey.Item], among new: [LabSurvey.Item]) {
-        findFiles(missing.filter(\.isPlainFile), among: new.filter(\.isPlainFile))
-        findOthers(missing.filter { !$0.isPlainFile }, among: new.filter { !$0.isPlainFile })
-        findParents(of: missing, among: new)
+        pairFilesByPathOrContent(missing.filter(\.isPlainFile), among: new.filter(\.isPlainFile))
+        pairWithMostSimilar(missing.filter { !$0.isPlainFile }, among: new.filter { !$0.isPlainFile })
+        recordMovesOfParents(of: missing, among: new)
     }
 
-    /// Forgets the moves of some items, which are chosen by their old ids.
     mutating func remove(where isWrong: (_ oldID: String) -> Bool) {
         newItemsByOldID = newItemsByOldID.filter { !isWrong($0.key) }
     }
 
-    /// Pairs missing files with new files: first by their path, then by content and file name, and then by content alone.
-    private mutating func findFiles(_ missing: [Item], among new: [Item]) {
+    private mutating func pairFilesByPathOrContent(_ missing: [Item], among new: [Item]) {
         func absolutePath(of file: Item) -> [String?]? { file.name.hasPrefix("/") ? [file.label] : nil }
         func contentAndName(of file: Item) -> [String?]? {
-            [file.facts["content"], file.facts["size"], file.lastName]
+            [file.facts["content"], file.facts["size"], file.lastPathComponent]
         }
         func content(of file: Item) -> [String?]? { file.facts["content"].map { digest in [digest] } }
 
@@ -35,9 +28,6 @@ struct Moves {
         pairFiles(missing, with: new, by: content)
     }
 
-    /// Pairs each file that is still missing with an unused new file that has the same key.
-    ///
-    /// A file whose key is nil is not paired.
     private mutating func pairFiles(_ missing: [Item], with new: [Item], by key: (Item) -> [String?]?) {
         let usedIDs = Set(newItemsByOldID.values.map(\.id))
         var unusedByKey = Dictionary(grouping: new.filter { !usedIDs.contains($0.id) }, by: key)
@@ -47,8 +37,7 @@ struct Moves {
         }
     }
 
-    /// Pairs each missing item with the most similar unused new item of the same kind.
-    private mutating func findOthers(_ missing: [Item], among new: [Item]) {
+    private mutating func pairWithMostSimilar(_ missing: [Item], among new: [Item]) {
         var unusedByKind = Dictionary(grouping: new, by: \.kindForPairing)
         for old in missing {
             let kind = old.kindForPairing
@@ -58,10 +47,8 @@ struct Moves {
         }
     }
 
-    /// Records that a database, a server or a folder has moved along with its items.
-    ///
     /// If the tables of a database went to different databases, the largest table decides.
-    private mutating func findParents(of missing: [Item], among new: [Item]) {
+    private mutating func recordMovesOfParents(of missing: [Item], among new: [Item]) {
         let addedItemsByID = LabSurvey(items: new).itemsByID
         let largestFirst = missing.sorted { ($0.count ?? 1) > ($1.count ?? 1) }
         for old in largestFirst {
@@ -71,9 +58,6 @@ struct Moves {
         }
     }
 
-    /// Records that a parent, such as a database, has become one of `newItems`.
-    ///
-    /// It does nothing if an id is nil, or if a move of this parent is already recorded.
     private mutating func recordMove(from oldID: String?, to newID: String?, among newItems: [String: Item]) {
         guard let oldID, let newID, newItemsByOldID[oldID] == nil else { return }
         newItemsByOldID[oldID] = newItems[newID]
@@ -87,7 +71,7 @@ struct Moves {
         let share = Self.share(of: old, in: candidate)
         guard share > 0.5 else { return 0 }
         var points = 0
-        if candidate.lastName == old.lastName { points += 1 }
+        if candidate.lastPathComponent == old.lastPathComponent { points += 1 }
         if candidate.databaseName == old.databaseName { points += 1 }
         return share + Double(points)
     }
@@ -98,10 +82,8 @@ struct Moves {
         if old.parentID == new.parentID, let columnIDs = old.columnIDs {
             let isRenamedTable = new.columnIDs?.contains(where: columnIDs.contains) == true
             if isRenamedTable { return 1 }
-            // An empty table has no rows by which a copy could be recognized. Return 0, which means "no match".
             if old.count == 0 { return 0 }
         }
-        // An item without a count, such as a secret, is compared as a whole.
         guard let oldCount = old.count else { return hasSameContent(old, new) ? 1 : 0 }
         if let share = shareOfRows(of: old, in: new) { return share }
         // The rows cannot be compared. Accept an item that has the same name or columns, and at least as many rows.
@@ -109,8 +91,6 @@ struct Moves {
         return hasSameNameOrColumns(old, new) && isLargeEnough ? 1 : 0
     }
 
-    /// Returns the share of the old item's rows that the new item has, from 0 to 1.
-    ///
     /// The result is nil if the old item is empty, or if a survey has only counted the rows.
     private static func shareOfRows(of old: Item, in new: Item) -> Double? {
         guard let oldCount = old.count, oldCount > 0, let oldRows = old.rows, let newRows = new.rows else {
@@ -127,8 +107,6 @@ struct Moves {
         return old.name == new.name || hasSameColumns
     }
 
-    /// Counts the old rows that are also in the new table, comparing only the common columns.
-    ///
     /// Returns nil if half or more of the old columns are gone, or if a survey has not recorded the cells.
     private static func countRowsEqualInCommonColumns(_ old: Item, _ new: Item) -> Int? {
         let commonColumns = old.columns(sharedWith: new)
@@ -141,10 +119,8 @@ struct Moves {
         return oldRows.shared(with: newRows).values.count
     }
 
-    /// Whether `new` has all the content of `old`, for items without rows, such as secrets.
     private static func hasSameContent(_ old: Item, _ new: Item) -> Bool {
-        // A file or folder that a program rewrites, such as a database's data folder, has one digest for all its
-        // content.
+        // A file or folder that a program rewrites has one digest for all its content.
         if old.isRewrittenByProgram {
             guard let oldDigest = old.about["digest"] else { return false }
             return oldDigest == new.about["digest"]
@@ -158,13 +134,10 @@ struct Moves {
 extension LabSurvey.Item {
     fileprivate var isPlainFile: Bool { kind == .file && !isWhole }
 
-    /// The item's kind, except that a volume counts as a folder.
-    ///
-    /// Only items of the same kind are paired, and data may move from a folder to a volume or back.
+    /// Data may move from a folder to a volume or back, so both count as one kind.
     fileprivate var kindForPairing: LabSurvey.Kind { kind == .volume ? .folder : kind }
 
-    /// The part of the name after the last slash.
-    fileprivate var lastName: String { String(name.split(separator: "/").last ?? "") }
+    fileprivate var lastPathComponent: String { String(name.split(separator: "/").last ?? "") }
 
     /// The name of the item's database, such as `shop` if `within` is `database shop in container db`.
     fileprivate var databaseName: Substring? { within.split(separator: " ").dropFirst().first }

@@ -31,7 +31,6 @@ package struct Origins: Codable, Sendable {
     /// It ignores ``newlyInstalled``, so that a data file stays data if the change overwrites it.
     func isSetting(_ file: LabFile) -> Bool {
         if file.item.kind == .repository {
-            // A Git repository that Ansible has cloned is not data, because Ansible can clone it again.
             let isClonedByAnsible = installed.contains("\(file.path)/HEAD")
             return isClonedByAnsible
         }
@@ -60,7 +59,6 @@ package struct Origins: Codable, Sendable {
 }
 
 extension LabSurvey {
-    /// The digests of the contents of all surveyed files.
     package var contentDigests: Set<String> { Set(items(.file).compactMap { $0.facts["content"] }) }
 
     /// The digests of all possible passwords in the Kubernetes Secrets.

@@ -2,7 +2,6 @@
 // The functions in this file recognize those rows, so that they do not count as overwritten data.
 
 extension LabSurvey {
-    /// Returns the checksums of all commits in the repositories that have more commits than before.
     func commitsOfPushedRepositories(since earlier: [String: Item]) -> Set<UInt32> {
         var commits: Set<UInt32> = []
         for repository in items(.repository) {
@@ -40,7 +39,7 @@ extension LabSurvey.Item {
         }
     }
 
-    /// Splits the flat array ``cells`` into one slice for each row; each cell keeps its index.
+    /// Each cell keeps the index that it has in ``cells``.
     private func cellsByRow(columnCount: Int) -> [ArraySlice<UInt32>] {
         let values = cells?.values ?? []
         let rowStarts = stride(from: 0, to: values.count, by: columnCount)

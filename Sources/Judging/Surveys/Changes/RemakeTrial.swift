@@ -16,8 +16,6 @@ package struct RemakeTrial: Encodable, Sendable {
 
     /// Plans the tests that show whether services create the overwritten or deleted files again.
     ///
-    /// Each test deletes the affected files of one service, and restarts that service.
-    ///
     /// - Parameter base: The survey before the change.
     /// - Returns: The tests, or an empty list if more than ``mostFiles`` files are affected.
     package static func all(for differences: [SurveyComparison.ItemFinding], in base: LabSurvey) -> [Self] {
@@ -31,7 +29,6 @@ package struct RemakeTrial: Encodable, Sendable {
         return trials.sorted { $0.sortedIDs.lexicographicallyPrecedes($1.sortedIDs) }
     }
 
-    /// Whether a trial could show that a file is not data.
     private static func isWorthTrying(_ file: LabFile) -> Bool {
         let hasDigest = file.item.facts["content"] != nil
         // A private key always counts as data, because a key that is created again is another key.
@@ -39,9 +36,6 @@ package struct RemakeTrial: Encodable, Sendable {
         return hasDigest && !isPrivateKey
     }
 
-    /// Plans a test that deletes the files and restarts their services, to see whether the files come back.
-    ///
-    /// Returns nil if the services have no systemd unit and no container to restart.
     private static func trial(of files: [LabFile], ownedBy services: Set<String>, in base: LabSurvey) -> Self?
     {
         let units = base.items(.unit).filter { services.contains($0.service) }

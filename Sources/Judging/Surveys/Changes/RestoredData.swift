@@ -11,7 +11,6 @@ package struct RestoredData: Codable, Sendable {
     /// out.
     let names: [String: Set<String>]
 
-    /// Compares the lab as it was built with the lab after a backup was restored into it.
     package init(from built: LabSurvey, to restored: LabSurvey) {
         let earlier = built.itemsByID
         let refilled = restored.items.filter { Self.hasMostlyNewRows($0, since: earlier[$0.id]) }
@@ -19,18 +18,12 @@ package struct RestoredData: Codable, Sendable {
         names = Self.namesInLargeFamilies(of: restored.items.filter { earlier[$0.id] == nil })
     }
 
-    /// Whether most rows of an item came from the restore.
-    ///
-    /// More than half of its rows must be new. There must also be more than 20 new rows (``MaskLimit/few``).
-    ///
-    /// - Parameter old: The item before the restore; nil if it did not exist.
     private static func hasMostlyNewRows(_ item: LabSurvey.Item, since old: LabSurvey.Item?) -> Bool {
         guard let rows = item.rows else { return false }
         let newRowCount = rows.count(missingFrom: old?.rows ?? Checksums(values: []))
         return MaskLimit.isExceeded(by: newRowCount, of: rows.values.count)
     }
 
-    /// Groups the names of items by their family, such as the files of one folder, and leaves out the small families.
     private static func namesInLargeFamilies(of items: [LabSurvey.Item]) -> [String: Set<String>] {
         let families = Dictionary(grouping: items, by: \.family)
         let largeFamilies = families.filter { _, members in members.count > MaskLimit.few }

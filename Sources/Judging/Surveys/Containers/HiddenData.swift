@@ -99,7 +99,6 @@ extension HiddenData {
             (before.unread + after.unread).first { $0.place == machine && $0.what == "mounts" }
         }
 
-        /// What a container has seen of a file.
         private func sightings(of file: LabFile, now later: LabFile, in view: ContainerView) -> [Sighting] {
             let stored = file.stored
             var parts: Set<String> = [stored]
@@ -123,7 +122,7 @@ extension HiddenData {
                     failure(on: container.place) != nil
                     || after.mayLack(.init(.container, container.name, in: container.place), unlike: before)
                 guard followsRemovedContainers, !mayBeUnread else { return [] }
-                remarks = seen.map { isTakenOver($0) ? nil : "; that container is gone" }
+                remarks = seen.map { isStillInUse($0) ? nil : "; that container is gone" }
             } else {
                 // One that does not run has no view, and is left to the checks of health.
                 let each = successors.compactMap {
@@ -156,8 +155,7 @@ extension HiddenData {
             return similar.contains(where: isNew) ? similar : []
         }
 
-        /// Whether the data of a removed container is still in use.
-        private func isTakenOver(_ seen: Sighting) -> Bool {
+        private func isStillInUse(_ seen: Sighting) -> Bool {
             // A unit sees all folders of its machine. A folder that was only read has had no owner.
             if seen.later.claim == nil, seen.file.services.isEmpty || !seen.later.services.isEmpty {
                 return true
@@ -198,7 +196,6 @@ extension HiddenData {
 }
 
 extension LabSurvey {
-    /// The mounts of each running container that has data, by its place and its title.
     fileprivate var mountsByContainer: [String: Set<ContainerView.Mount>] {
         var all: [String: Set<ContainerView.Mount>] = [:]
         for container in containers ?? [] {

@@ -2,7 +2,6 @@
 ///
 /// It also lists other data of the same services that no drill ever destroys. The restore of that data is untested.
 package struct Destruction: Sendable {
-    /// The files of `part` that no drill destroys, so that their restore is never tested.
     private struct UntestedFiles {
         let part: LabData.Part
         let files: [LabFile]
@@ -21,11 +20,7 @@ package struct Destruction: Sendable {
 
     /// Finds the data that one case has destroyed.
     ///
-    /// - Parameters:
-    ///   - before: The survey before the fault.
-    ///   - own: The data that this case's fault names.
-    ///   - others: The data that the faults of all other cases name.
-    ///   - comparison: The comparison of the surveys before the fault and after the recovery.
+    /// `own` is the data that this case's fault names, and `others` the data that the faults of all other cases name.
     package init(
         in before: LabSurvey, history: CaseHistory, own: Targets, others: Targets,
         comparison: SurveyComparison
@@ -48,7 +43,7 @@ package struct Destruction: Sendable {
         recordNeverDestroyed(untested, of: affectedServices, in: data)
     }
 
-    /// Returns the files that a database, a volume or a data folder has lost; nil if the fault has not damaged it.
+    /// Returns nil if the fault has not damaged the part.
     private static func lostFiles(of part: LabData.Part, fault: Targets, destroyedIDs: Set<String>)
         -> [LabFile]?
     {
@@ -59,10 +54,9 @@ package struct Destruction: Sendable {
         return files.isEmpty ? nil : files
     }
 
-    /// Adds a damaged database, volume or data folder to ``whole`` or to ``partial``.
     private mutating func record(_ part: LabData.Part, lostFiles: [LabFile], idsAllowedToDiffer: Set<String>)
     {
-        // If the user allows this data to differ, the drill does not prove a full restore. So list it under `partial`.
+        // If the user allows this data to differ, the drill does not prove a full restore.
         let ownIDs = [part.label] + part.files.map(\.item.id)
         let isAllowedToDiffer = !idsAllowedToDiffer.isDisjoint(with: ownIDs)
         if lostFiles.count == part.files.count, !isAllowedToDiffer {
@@ -72,9 +66,6 @@ package struct Destruction: Sendable {
         }
     }
 
-    /// Records, for each service, which of its data no drill destroys.
-    ///
-    /// Such data is called untested, because no drill ever has to restore it.
     private mutating func recordNeverDestroyed(
         _ untested: [UntestedFiles], of services: Set<String>, in data: LabData
     ) {
@@ -95,7 +86,6 @@ package struct Destruction: Sendable {
         return paths
     }
 
-    /// Returns the ids of the changed items that `mayDiffer` excuses, and of their parents and servers.
     private static func idsAllowedToDiffer(in comparison: SurveyComparison) -> Set<String> {
         var ids: Set<String> = []
         for item in comparison.declared.map(\.item) {
@@ -106,11 +96,6 @@ package struct Destruction: Sendable {
         return ids
     }
 
-    /// Returns the files that no drill destroys, grouped by their database, volume or data folder.
-    ///
-    /// - Parameters:
-    ///   - faults: The targets of all faults in the project.
-    ///   - destroyedIDs: The ids of the items that this case has destroyed.
     private static func untestedFiles(in data: LabData, faults: Targets, destroyedIDs: Set<String>)
         -> [UntestedFiles]
     {
@@ -123,9 +108,6 @@ package struct Destruction: Sendable {
         return otherData.map { part in UntestedFiles(part: part, files: part.files.filter(isUntested)) }
     }
 
-    /// Returns the names under which a report lists a service's files that no drill destroys.
-    ///
-    /// One name can cover a whole folder, such as `app: /srv/uploads`.
     private static func namesForReport(of service: String, among untested: UntestedFiles, in data: LabData)
         -> [String]
     {

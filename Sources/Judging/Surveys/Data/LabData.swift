@@ -1,6 +1,5 @@
 /// All data of a lab: each database, volume and data folder, with the services that it belongs to.
 package struct LabData: Sendable {
-    /// One database, volume or data folder of the lab.
     package struct Part: Sendable {
         /// The name of this database, volume or folder, such as `app: /srv/uploads` or `app: database shop`.
         package let label: String
@@ -9,7 +8,6 @@ package struct LabData: Sendable {
         /// For a database in a server such as PostgreSQL, these are all files of that server.
         package let files: [LabFile]
         package var server: LabSurvey.Item?
-        /// The name of the database in ``server``.
         package var database: String?
         /// Whether this looks like the folder of an unused program.
         ///
@@ -34,25 +32,22 @@ package struct LabData: Sendable {
     ///
     /// They are not in ``parts``, although they may have data in production.
     package private(set) var emptyDatabases: [String] = []
-    /// The files of all databases, volumes and data folders, without duplicates.
     package let files: [LabFile]
     /// The folders and files that jobs write their backups to, by their machines.
     package let backups: [String: Set<String>]
-    /// All files and folders of the survey, including those that are not data.
-    private let everything: [LabFile]
+    private let allSurveyedFiles: [LabFile]
 
     /// Finds the data in a survey.
     ///
     /// - Parameter newBackups: The files that backup jobs have created since the survey, by their machines.
     package init(in survey: LabSurvey, newBackups: [String: Set<String>] = [:]) {
-        everything = LabFile.all(in: survey)
-        backups = Self.backupPlaces(of: newBackups, among: everything)
-        files = Self.dataFiles(among: everything, backups: backups)
+        allSurveyedFiles = LabFile.all(in: survey)
+        backups = Self.backupPlaces(of: newBackups, among: allSurveyedFiles)
+        files = Self.dataFiles(among: allSurveyedFiles, backups: backups)
         parts = Self.allParts(of: files, in: survey)
         emptyDatabases = Self.labelsOfDatabases(in: survey).subtracting(parts.map(\.label)).sorted()
     }
 
-    /// Groups the data files into databases, volumes and data folders, sorted by their labels.
     private static func allParts(of files: [LabFile], in survey: LabSurvey) -> [Part] {
         let servers = survey.items(.server)
         let partsOfServers = servers.flatMap { server in
@@ -63,7 +58,7 @@ package struct LabData: Sendable {
         return (partsOfServers + otherParts).sorted { $0.label < $1.label }
     }
 
-    /// Returns the labels of the named databases, except for `postgres`, which exists only for logging in.
+    /// The database `postgres` is left out, because it exists only for logging in.
     private static func labelsOfDatabases(in survey: LabSurvey) -> Set<String> {
         let databases = survey.items(.database).filter { database in
             guard let name = database.about["database"] else { return false }
@@ -72,8 +67,6 @@ package struct LabData: Sendable {
         return Set(databases.map(\.label))
     }
 
-    /// Returns the files that are data, without backups.
-    ///
     /// The data folder of a database server is returned as one entry, so the files inside it are left out.
     private static func dataFiles(among all: [LabFile], backups: [String: Set<String>]) -> [LabFile] {
         let serverFolders = all.filter { file in file.isFolder && file.server != nil }
@@ -88,9 +81,6 @@ package struct LabData: Sendable {
         }
     }
 
-    /// Returns one ``Part`` for each database of a server that has tables.
-    ///
-    /// A server without named databases, such as Redis, becomes a single ``Part``.
     private static func parts(of server: LabSurvey.Item, _ files: [LabFile], in survey: LabSurvey) -> [Part] {
         let databases = survey.items(.database).filter { $0.server == server.label }
         guard !databases.isEmpty else {
@@ -105,10 +95,6 @@ package struct LabData: Sendable {
         }
     }
 
-    /// Groups the files that belong to no database server into parts.
-    ///
-    /// Each SQLite database is one part. All other files are grouped by their ``LabFile/root``, which is a volume or a
-    /// folder such as `/srv/album`.
     private static func parts(withoutServer files: [LabFile]) -> [Part] {
         var parts: [Part] = []
         for database in files where database.item.kind == .database {
@@ -121,7 +107,6 @@ package struct LabData: Sendable {
         return parts
     }
 
-    /// Creates the ``Part`` that describes one volume, or one folder such as `/srv/album`.
     private static func part(in root: LabSurvey.Item, with files: [LabFile]) -> Part {
         let name: String
         if let claim = root.claim {
@@ -133,7 +118,6 @@ package struct LabData: Sendable {
             label: "\(root.place): \(name)", files: files, isUnused: isOfUnusedProgram(root, files: files))
     }
 
-    /// Whether a folder seems to belong to an installed but unused program.
     private static func isOfUnusedProgram(_ folder: LabSurvey.Item, files: [LabFile]) -> Bool {
         let isKnownToHaveData = !folder.isOutsideDataFolders
         let isInFolderForPrograms = ["/opt", "/var/lib", "/var/spool"].contains(where: folder.path.isAt)
@@ -141,11 +125,6 @@ package struct LabData: Sendable {
         return files.allSatisfy { file in file.services.isEmpty && file.item.facts["owner"] == "root:root" }
     }
 
-    /// Guesses the backup folders of each machine.
-    ///
-    /// - Parameters:
-    ///   - newFiles: The paths that backup jobs have created, by machine.
-    ///   - oldFiles: The files from before the jobs ran.
     private static func backupPlaces(
         of newFiles: [String: Set<String>], among oldFiles: [LabFile]
     ) -> [String: Set<String>] {
@@ -165,11 +144,6 @@ package struct LabData: Sendable {
     /// Guesses the backup folder of a new backup file, such as `/srv/app/dumps` for `/srv/app/dumps/may/1.sql`.
     ///
     /// It returns the highest folder above the file that seems to hold only backups, or else `path` itself.
-    ///
-    /// - Parameters:
-    ///   - path: The path of the backup file.
-    ///   - topFolders: The outermost folders of the survey, such as `/srv/app`. The result must be below them.
-    ///   - filesInUse: The databases and open files. A folder that contains one is not a backup folder.
     private static func backupPlace(around path: String, topFolders: Set<String>, filesInUse: [LabFile])
         -> String
     {
@@ -201,12 +175,9 @@ package struct LabData: Sendable {
         return result
     }
 
-    /// Returns the folders of a machine that contain no backup, and no data other than the chosen files.
-    ///
-    /// Each key of the result is a folder's path.
     private func folders(on machine: String, containingOnly chosenIDs: Set<String>) -> [String: LabFile] {
-        let files = everything.filter { $0.machine == machine }
-        let pathsWithOtherContent = pathsWithContent(besides: chosenIDs, among: files, on: machine)
+        let files = allSurveyedFiles.filter { $0.machine == machine }
+        let pathsWithOtherContent = pathsLeadingToContent(besides: chosenIDs, among: files, on: machine)
         var foldersByPath: [String: LabFile] = [:]
         for folder in files where folder.isFolder {
             let mayHaveOtherContent =
@@ -216,12 +187,9 @@ package struct LabData: Sendable {
         return foldersByPath
     }
 
-    /// Returns the paths of the backups, and of the non-empty files that are not in `chosenIDs`.
-    ///
-    /// All folders above these paths are included too.
-    private func pathsWithContent(besides chosenIDs: Set<String>, among files: [LabFile], on machine: String)
-        -> Set<String>
-    {
+    private func pathsLeadingToContent(
+        besides chosenIDs: Set<String>, among files: [LabFile], on machine: String
+    ) -> Set<String> {
         let otherFiles = files.filter { file in
             (file.hasContent || file.item.looksLike == .backup) && !chosenIDs.contains(file.item.id)
         }
@@ -255,10 +223,7 @@ package struct LabData: Sendable {
         return neighbours(of: part).contains { $0.server != nil }
     }
 
-    /// Returns the files that lie in the folder of `part` but belong to other data.
-    ///
-    /// An example is a database server's files in `/srv/app/db`, if `part` is `/srv/app`. If `part` is a database or a
-    /// volume, the result is empty.
+    /// Returns the files in the folder of `part` that belong to other data, such as a database server's files.
     private func neighbours(of part: Part) -> [LabFile] {
         guard let firstFile = part.files.first else { return [] }
         let folder = firstFile.root
@@ -291,7 +256,6 @@ extension LabFile {
         return isTopFolder && root.isOutsideDataFolders
     }
 
-    /// Whether this file belongs to a database server, is a database itself, or is open for writing.
     fileprivate var isDatabaseOrOpen: Bool {
         server != nil || item.kind == .database || item.trace?.isOpen == true
     }

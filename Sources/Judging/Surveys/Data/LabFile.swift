@@ -66,7 +66,6 @@ package struct LabFile: Sendable {
         return files
     }
 
-    /// Returns all files, folders and single-file databases, with their `services` still empty.
     private static func withoutServices(in survey: LabSurvey) -> [LabFile] {
         // Only volumes, top folders such as /srv/album, and SQLite databases have a "machine".
         let outermostItems = survey.items.filter { $0.about["machine"] != nil }
@@ -79,13 +78,12 @@ package struct LabFile: Sendable {
             files += childrenByRoot[root.id, default: []].map { LabFile($0, in: root) }
         }
         for database in databases {
-            files.append(LabFile(database, in: nearestRoot(of: database, among: roots) ?? database))
+            files.append(LabFile(database, in: innermostRoot(of: database, among: roots) ?? database))
         }
         return files
     }
 
-    /// Returns the innermost of `roots` that contains the file of a database, such as a SQLite file.
-    private static func nearestRoot(
+    private static func innermostRoot(
         of database: LabSurvey.Item, among roots: [LabSurvey.Item]
     ) -> LabSurvey.Item? {
         let enclosingRoots = roots.filter { root in
@@ -120,30 +118,22 @@ private struct Owners {
         for claim in survey.items(.claim) { workloadsByClaim[claim.name] = claim.list("workloads") }
     }
 
-    /// Returns the folders or user accounts that the services use.
-    ///
-    /// - Parameters:
-    ///   - key: The list to read from each item's `about`, such as `mounts` or `users`.
-    ///   - items: The containers or the units.
     private static func usages(_ key: String, of items: [LabSurvey.Item]) -> [Usage] {
         items.flatMap { item in
             item.list(key).map { name in Usage(service: item.service, machine: item.place, name: name) }
         }
     }
 
-    /// Returns the names of the services that own a file, such as `gallery on app`.
     func services(of file: LabFile) -> Set<String> {
         if let claim = file.claim {
             return Set(workloadsByClaim[claim, default: []].map { "\($0) in Kubernetes" })
         }
         let containers = services(withFolderOf: file, among: mounts)
         guard containers.isEmpty else { return containers }
-        // No container mounts the file, so look for systemd units.
         let writingUnits = services(withFolderOf: file, among: writtenFolders)
         return writingUnits.union(units(runningAsOwnerOf: file))
     }
 
-    /// Returns the services whose units run as the user who owns a file.
     private func units(runningAsOwnerOf file: LabFile) -> [String] {
         // The owner has the form `USER:GROUP`.
         let owner = file.item.facts["owner"] ?? file.root.facts["owner"] ?? ""
@@ -153,10 +143,9 @@ private struct Owners {
         return owningUsers.map(\.service)
     }
 
-    /// Returns the services that use a folder which contains the file.
+    /// A folder counts only if it is the file's ``LabFile/root``, or is inside it.
     ///
-    /// Very broad folders do not count. For example, a container that mounts all of `/var` does not own the files in
-    /// `/var/lib/shop`. The folder must be the file's ``LabFile/root``, or be inside it.
+    /// For example, a container that mounts all of `/var` does not own the files in `/var/lib/shop`.
     private func services(withFolderOf file: LabFile, among folders: [Usage]) -> Set<String> {
         let matches = folders.filter { folder in
             folder.machine == file.machine && file.path.isAt(folder.name) && folder.name.isAt(file.root.path)

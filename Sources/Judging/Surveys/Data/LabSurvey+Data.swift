@@ -1,4 +1,3 @@
-/// This extension answers simple questions about the data and the settings in a survey.
 extension LabSurvey {
     /// Whether every filled table or keyspace of `servers` still has some data in `later`.
     ///
@@ -40,7 +39,6 @@ extension LabSurvey {
         return paths
     }
 
-    /// Returns the paths of the logs and caches of a machine.
     package func caches(on machine: String) -> [String] {
         let caches = items.filter { item in item.looksLike == .cache && item.place == machine }
         return caches.map(\.path)

@@ -9,7 +9,6 @@ package struct Restoration: Sendable {
         package let isFolder: Bool
     }
 
-    /// The units and containers that the section has restarted.
     package let restarted: [LabSurvey.Item]
     /// The database servers whose files the section has replaced.
     ///
@@ -63,17 +62,12 @@ package struct Restoration: Sendable {
         addPathsAndClaims(of: files, in: before, backups: backups)
     }
 
-    /// Records where the section has restored data: Kubernetes claims in ``claims``, and all other places in ``paths``.
-    ///
-    /// - Parameter backups: The paths of the backup files on each machine. A folder that contains one is not recorded.
     private mutating func addPathsAndClaims(
         of files: RestoredFiles, in survey: LabSurvey, backups: [String: Set<String>]
     ) {
-        // A database server is restored as a whole, so all its files are treated as restored.
         let restoredServerLabels: Set<String?> = Set(servers.map(\.label))
         let serverFiles = files.all.filter { restoredServerLabels.contains($0.server) }
         let allRestoredFiles = files.restoredOutsideServers + serverFiles
-        // Each `root` is a volume, or a top folder such as /srv/album.
         for root in survey.items where root.kind != .database {
             guard let machine = root.about["machine"] else { continue }
             guard allRestoredFiles.contains(where: { $0.isIn(root, of: survey) }) else { continue }
@@ -88,17 +82,14 @@ package struct Restoration: Sendable {
         }
     }
 
-    /// Returns the restored files and folders in `root` that belong to no database server.
     private static func restoredPathsOutsideServers(
         of files: RestoredFiles, in root: LabSurvey.Item, _ survey: LabSurvey, backupPaths: Set<String>
     ) -> [Path] {
         let restoredPaths = paths(of: files.restoredOutsideServers, in: root, survey)
         let allPaths = paths(of: files.all, in: root, survey)
-        // Shorten the list: `/srv/album/1.jpg` and `/srv/album/2.jpg` may become `/srv/album`.
         return widen(restoredPaths, below: root.path, among: allPaths, backups: backupPaths)
     }
 
-    /// Returns the paths of those `items` that are inside `root`, which is a volume or a folder such as `/srv/album`.
     private static func paths(of items: [LabSurvey.Item], in root: LabSurvey.Item, _ survey: LabSurvey)
         -> [Path]
     {
@@ -106,7 +97,6 @@ package struct Restoration: Sendable {
         return itemsInRoot.map { item in Path(LabFile(item, in: root)) }
     }
 
-    /// Returns the paths that are not inside another of these paths.
     private static func outermost(of paths: [Path]) -> [Path] {
         paths.filter { path in
             !paths.contains { folder in path.name.hasPrefix("\(folder.name)/") }
@@ -117,8 +107,6 @@ package struct Restoration: Sendable {
     ///
     /// `drillctl init` writes a drill whose fault deletes the returned paths. If the fault deletes the whole folder,
     /// the drill also notices the files that the restore misses.
-    ///
-    /// - Parameter all: All files, whether they were restored or not.
     private static func widen(
         _ restored: [Path], below folder: String, among all: [Path], backups: Set<String>
     ) -> [Path] {
@@ -136,10 +124,7 @@ package struct Restoration: Sendable {
         }
     }
 
-    /// Whether a whole folder is treated as restored, because at least half of its files were restored.
-    ///
-    /// `drillctl init` writes a drill whose fault deletes each restored folder. That fault must not delete backups, or
-    /// a folder that many programs share, such as `/srv`. So the result is false for such folders.
+    /// The fault that `drillctl init` writes must not delete backups, or a folder that many programs share.
     private static func countsAsRestored(
         _ folder: String, restoredCount: Int, among all: [Path], backups: Set<String>
     ) -> Bool {
@@ -161,17 +146,12 @@ package struct Restoration: Sendable {
     }
 }
 
-/// Finds the files that a section has restored, from the surveys before and after the section.
 private struct RestoredFiles {
-    /// All data files and data folders before the section ran, without caches and backups.
+    /// The data files and data folders before the section ran, without caches and backups.
     let all: [LabSurvey.Item]
-    /// The restored files, without the files of database servers.
     let restoredOutsideServers: [LabSurvey.Item]
     private let laterItems: [String: LabSurvey.Item]
 
-    /// Finds the restored files, from the surveys before and after a section of the runbook.
-    ///
-    /// - Parameter backups: The paths of the backup files, by their machines. These files are left out.
     init(from before: LabSurvey, to after: LabSurvey, backups: [String: Set<String>]) {
         let laterItems = after.itemsByID
         self.laterItems = laterItems
@@ -185,9 +165,7 @@ private struct RestoredFiles {
         }
     }
 
-    /// Returns the services that were restarted.
-    ///
-    /// - Parameter key: The entry of ``LabSurvey/Item/about`` that changes at each start, such as `pid`.
+    /// `key` is the entry of ``LabSurvey/Item/about`` that changes at each start, such as `pid`.
     func restarted(_ services: [LabSurvey.Item], judgedBy key: String) -> [LabSurvey.Item] {
         services.filter { old in
             guard let new = laterItems[old.id] else { return false }
@@ -195,12 +173,11 @@ private struct RestoredFiles {
         }
     }
 
-    /// Whether the section has replaced the data of a database server.
     func hasReplacedData(of server: LabSurvey.Item, hasKeptWrites: (LabSurvey.Item) -> Bool) -> Bool {
         for data in all where data.server == server.label {
             // A server was restored if it has lost the writes made after the backup, and most of its files have
             // changed.
-            if !hasKeptWrites(server), data.isMostlyNew(in: laterItems[data.id]) { return true }
+            if !hasKeptWrites(server), data.isGoneOrMostlyChanged(in: laterItems[data.id]) { return true }
             // A restored file inside the server's data folder also shows a restore.
             let containsRestoredFile = restoredOutsideServers.contains { file in
                 file.place == data.place && file.path.hasPrefix("\(data.path)/")
@@ -220,7 +197,6 @@ extension Restoration.Path {
 extension LabSurvey.Item {
     fileprivate var isData: Bool { trace?.written != nil && looksLike == nil }
 
-    /// Whether this item is in `root`, a volume or a folder such as `/srv/album`.
     fileprivate func isIn(_ root: Self, of survey: LabSurvey) -> Bool {
         guard kind == .database else { return (parentID ?? id) == root.id }
         // A SQLite database has no `parentID`, so find its folder by its path.
@@ -231,11 +207,6 @@ extension LabSurvey.Item {
         return nearestFolder?.id == root.id
     }
 
-    /// Whether a file seems to have been restored from a backup, judging by two surveys of it.
-    ///
-    /// - Parameters:
-    ///   - old: The file as it was when the backup was taken.
-    ///   - new: The same file after the runbook's section has run.
     fileprivate static func looksRestored(before old: Self, after new: Self) -> Bool {
         guard let oldTrace = old.trace, let newTrace = new.trace else { return false }
         let isRewrittenAllTheTime = old.isRewrittenByProgram || old.kind == .database
@@ -250,8 +221,7 @@ extension LabSurvey.Item {
         return wasWritten && hasSameContent
     }
 
-    /// Whether more than half of this item's files have changed, or the item is gone.
-    fileprivate func isMostlyNew(in new: Self?) -> Bool {
+    fileprivate func isGoneOrMostlyChanged(in new: Self?) -> Bool {
         guard let oldTrace = trace, let newTrace = new?.trace else { return true }
         let fileCount = oldTrace.files?.count ?? 1
         return 2 * oldTrace.touched(by: newTrace).count > fileCount

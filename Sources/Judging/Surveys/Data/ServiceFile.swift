@@ -45,10 +45,8 @@ package struct ServiceFile: Encodable, Sendable {
 }
 
 extension LabFile {
-    /// The machine and the path, such as `app:/srv/album/1.jpg`.
     fileprivate var ownLocation: String { "\(machine):\(path)" }
 
-    /// The machine and the path of the folder that contains this file, such as `app:/srv/album`.
     fileprivate var parentLocation: String {
         let folderEnd = path.lastIndex(of: "/") ?? path.startIndex
         return "\(machine):\(path[..<folderEnd])"

@@ -7,10 +7,8 @@ package struct Targets: Codable, Sendable {
     /// Redis has no named databases, so such a server is listed as `redis`.
     package var databases: [String: Set<String>] = [:]
     package var claims: Set<String> = []
-    /// The machines that are destroyed as a whole.
     package var machines: Set<String> = []
 
-    /// The key in ``paths`` and ``databases`` that stands for any machine.
     private static let anyMachine = ""
 
     package init() {}
@@ -42,7 +40,6 @@ package struct Targets: Codable, Sendable {
         }
     }
 
-    /// Whether the components of a path name a folder that many programs share, such as `/`, `/srv` or `/var/lib`.
     private static func isSharedFolder(_ names: [Substring]) -> Bool {
         switch names.count {
         case 0: true
@@ -70,7 +67,6 @@ package struct Targets: Codable, Sendable {
             || databases[Self.anyMachine, default: []].contains(name)
     }
 
-    /// Whether the database of `part` is listed in ``databases``.
     func names(_ part: LabData.Part) -> Bool {
         guard let server = part.server else { return false }
         // A server without named databases is listed by its program, such as "redis".

@@ -94,9 +94,7 @@ extension LabSurvey {
         }
     }
 
-    /// Returns the names and digests of a folder's files, to recognize them after a move.
-    ///
-    /// Files without content are skipped. The result is nil if no file is left, or if a digest is missing.
+    /// Returns nil if the folder has no file with content, or if a digest is missing.
     private func namedContents(of folder: String, on machine: String) -> Set<NamedContent>? {
         let files = LabFile.all(in: self).filter { file in
             file.hasContent && file.machine == machine && file.path.isAt(folder)
@@ -106,7 +104,6 @@ extension LabSurvey {
         return Set(files.map(NamedContent.init))
     }
 
-    /// Returns the units, containers and ports that have stopped on their machine, and started on another.
     func movedServices(in later: LabSurvey) -> [MovedService] {
         let oldServices = startedServices
         let newServices = later.startedServices

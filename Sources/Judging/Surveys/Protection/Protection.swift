@@ -27,7 +27,6 @@ package struct Protection {
         return groupFindings + certificateFindings
     }
 
-    /// Checks the replication and the WAL archive of one group, which is a primary with its replicas.
     private func findings(ofGroup name: String, oldServers: [LabSurvey.Item]) -> [Finding] {
         let oldIDs = Set(oldServers.map(\.id))
         let survivingServers = after.items(.server).filter { oldIDs.contains($0.id) }
@@ -48,7 +47,6 @@ package struct Protection {
             + subscriptionFindings(from: oldServers, to: primaries)
     }
 
-    /// Returns the servers of the group `name` in the later survey.
     private func presentServers(ofGroup name: String, survivingServers: [LabSurvey.Item]) -> [LabSurvey.Item]
     {
         // The group may have a new name: PostgreSQL gets a new system identifier when it is rebuilt from a dump.
@@ -59,7 +57,6 @@ package struct Protection {
         }
     }
 
-    /// Checks that a group still has a primary, and as many working replicas as before.
     private func replicaFindings(from oldServers: [LabSurvey.Item], to newServers: [LabSurvey.Item])
         -> [Finding]
     {
@@ -80,15 +77,11 @@ package struct Protection {
         return [replicationFinding(primary ?? firstServer, "has lost a replica \(counts)")]
     }
 
-    /// Returns how many replicas must still follow the primary.
-    ///
-    /// That is as many as before, minus one for each server whose machine may stay off (``retired``).
     private func requiredReplicaCount(of oldServers: [LabSurvey.Item]) -> Int {
         let retiredCount = oldServers.count { retired.contains($0.place) }
         return oldServers.count(where: \.follows) - retiredCount
     }
 
-    /// Checks that each primary archives its WAL, if a server of the group did so before.
     private func archiveFindings(from oldServers: [LabSurvey.Item], to primaries: [LabSurvey.Item])
         -> [Finding]
     {
@@ -108,8 +101,6 @@ package struct Protection {
         }
     }
 
-    /// Checks that PostgreSQL's logical replication fills as many tables in each database as before.
-    ///
     /// The subscriptions are not compared by name, because one that is created again may have another name.
     private func subscriptionFindings(from oldServers: [LabSurvey.Item], to primaries: [LabSurvey.Item])
         -> [Finding]
@@ -117,8 +108,6 @@ package struct Protection {
         guard let primary = primaries.first else { return [] }
         let oldCountsByDatabase = oldServers.flatMap(\.subscribedTables).sorted { $0.key < $1.key }
         return oldCountsByDatabase.compactMap { database, oldCount in
-            // Count the tables of this database that receive rows from a subscription. With several primaries, take the
-            // highest count.
             let newCount = primaries.compactMap { $0.subscribedTables[database] }.max() ?? 0
             guard newCount < oldCount else { return nil }
             let reason = primary.about["stopped subscriptions in \(database)"]
@@ -140,9 +129,6 @@ package struct Protection {
         }
     }
 
-    /// Returns the first problem with a port's certificates; nil if there is none.
-    ///
-    /// A certificate is checked only if it was valid on `oldPort`.
     private func certificateLapse(from oldPort: LabSurvey.Item, to newPort: LabSurvey.Item) -> Lapse? {
         let program = oldPort.about["program"].map { "of \($0) " } ?? ""
         let oldCertificates = (oldPort.certificates ?? [:]).sorted { $0.key < $1.key }
@@ -150,7 +136,7 @@ package struct Protection {
             let site = hostName.isEmpty ? "" : " to clients of \(hostName)"
             guard let new = newPort.certificates?[hostName] else {
                 let words = "\(program)no longer serves a certificate\(site)"
-                // The server may still be starting, so this problem may go away after a wait (`mayPass`).
+                // The server may still be starting.
                 return Lapse(aspect: "certificate", words: words, mayPass: true)
             }
             if let flaw = new.flaw(after: old) {

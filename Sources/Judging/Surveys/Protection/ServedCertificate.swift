@@ -4,7 +4,6 @@ import Basics
 struct ServedCertificate: Codable, Sendable, Equatable {
     /// The certificate's alternative names, such as `shop.example.org`, or else its common name, such as `CN=shop`.
     var names: [String]
-    /// Whether the certificate is valid at the present time.
     var isCurrent = true
     /// Whether the certificate's chain leads to an authority that the serving machine trusts.
     var isTrusted = true
@@ -24,7 +23,6 @@ struct ServedCertificate: Codable, Sendable, Equatable {
         return nil
     }
 
-    /// Whether the certificate is valid for a name, either directly or by a wildcard such as `*.example.org`.
     private func covers(_ name: String) -> Bool {
         let plainName = String(name.trimmingPrefix("CN="))
         let wildcard = "*" + String(name.drop { $0 != "." })

@@ -9,9 +9,6 @@ package struct SetUpChange: Sendable {
     private let hasNewSettings: Bool
     private let hasOtherLogins: Bool
 
-    /// Compares two surveys.
-    ///
-    /// - Parameter churn: What the lab changes by itself. Those files are ignored.
     package init(from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn()) {
         let earlier = before.itemsByID
         let settingsFiles = after.items(.file).filter(Self.isSettingsFile)
@@ -37,7 +34,6 @@ package struct SetUpChange: Sendable {
         return file.isConfiguration && !isCacheOrBackup && !isRewrittenByProgram && !identifiesMachine
     }
 
-    /// Returns the first old primary whose replica is now a primary; nil if there is none.
     private static func findReplacedPrimary(from before: LabSurvey, to after: LabSurvey) -> LabSurvey.Item? {
         let newPrimaries = after.items(.server).filter { $0.about["primaryOf"] != nil }
         let newPrimaryIDs = Set(newPrimaries.map(\.id))
