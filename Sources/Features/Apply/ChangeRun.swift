@@ -24,11 +24,6 @@ struct ChangeRun: Sendable {
     var leavesNothingOut = false
 
     /// Prepares to apply a change, and builds the base's lab unless the cache has it.
-    ///
-    /// - Parameters:
-    ///   - project: The project with the change.
-    ///   - base: The project before the change.
-    ///   - restoringCase: A drill's case that restores the lab's data before the change is applied; nil to run none.
     init(
         _ change: ProfileChange, of project: DrillEnvironment, on base: DrillEnvironment,
         after restoringCase: DrillCase? = nil
@@ -58,7 +53,6 @@ struct ChangeRun: Sendable {
             of: fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil, label: label)
     }
 
-    /// Returns the phase that runs a drill's case before the change; nil if no case is given.
     private static func restorePhase(for drillCase: DrillCase?, in base: DrillEnvironment) async throws
         -> RestoreFirst?
     {
@@ -67,14 +61,13 @@ struct ChangeRun: Sendable {
         return RestoreFirst(one: drillCase, plan: plan)
     }
 
-    /// Reads from the project's map which runbook section each drill follows; empty if the map cannot be read.
+    /// The result is empty if the map cannot be read.
     private static func sectionTitlesByDrill(in project: DrillEnvironment) -> [String: String] {
         let map = try? RecoveryMap(contentsOf: project.checkout.recoveryMap)
         let rows = map?.rows(profile: project.profile.name) ?? []
         return Dictionary(rows.map { ($0.drill, $0.section) }) { _, last in last }
     }
 
-    /// Builds the lab of `base`, which is the project before the change, or takes that lab from the cache.
     private static func prepareLab(of base: DrillEnvironment, toJudge project: DrillEnvironment) async throws
         -> DrillFixture
     {
@@ -85,13 +78,11 @@ struct ChangeRun: Sendable {
         ) {
             try await base.prepare()
         }
-        // The change will be applied to this lab. So record the verdicts as evidence about the changed project.
         fixture.subject = project
         fixture.preparedAt = commit
         return fixture
     }
 
-    /// Whether this host can run `count` more sandboxes of the lab, in addition to those that run now.
     func hasRoom(forSandboxes count: Int) async -> Bool {
         (try? await fixture.builder.hasRoom(for: count, of: fixture.checkpoint)) == true
     }
@@ -119,11 +110,9 @@ struct ChangeRun: Sendable {
         }
     }
 
-    /// Runs some checks in a newly restored lab of the base, and writes their verdict.
     private func verdict(
         labelled label: CaseLabel, in run: CurrentRun, of play: @Sendable (CheckRun) async throws -> Void
     ) async throws -> DrillFixture.Ending {
-        // If a drill restores the lab's data first, the case has two rounds: that drill, and then the change.
         let round: CaseContext.Round = restore == nil ? .only : .second
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
@@ -138,18 +127,14 @@ struct ChangeRun: Sendable {
         }
     }
 
-    /// Measures how the base behaves without the change, if that must be done before the change is applied.
-    ///
-    /// It returns nil if a second sandbox can measure the base while the change is being applied.
+    /// Returns nil if a second sandbox can measure the base while the change is being applied.
     private func studyBaseFirstIfNeeded() async throws -> BaseMeasurements? {
-        // Measuring the base in parallel saves time, but needs room for two sandboxes. And if the user wants a backup
-        // restored before the change (`restore`), the measurements are needed right after that restore.
+        // Measuring in parallel saves time, but a restore before the change needs the measurements at once.
         let canStudyMeanwhile = await hasRoom(forSandboxes: 2) && restore == nil
         if canStudyMeanwhile { return nil }
         return try await studyBase(in: .queue)
     }
 
-    /// Measures the base in a second sandbox, unless `knownBase` already has the result.
     private func studyBaseBeside(unlessKnown knownBase: BaseMeasurements?) async throws -> BaseMeasurements {
         if let knownBase { return knownBase }
         return try await studyBase(in: .beside)
@@ -160,9 +145,6 @@ struct ChangeRun: Sendable {
     }
 
     /// Reviews the change, applies it, and runs the checks that follow.
-    ///
-    /// With a `variant`, the change is applied once as preparation. It is then applied again (`.appliedTwice`) or
-    /// reverted (`.takenBack`), and the verdict is about that second step.
     ///
     /// - Parameters:
     ///   - knownBase: The measurements of the lab without the change, if they were taken in advance; otherwise nil.
@@ -211,8 +193,6 @@ struct ChangeRun: Sendable {
     }
 
     /// Returns the phases that take the survey with which the lab is later compared.
-    ///
-    /// The variants "applied twice" and "taken back" start from a changed lab, so their phases also apply the change.
     private func preparation(for variant: Verdict.ChangeVariant?) -> [any Phase] {
         let applyFirst = ApplyFirst(change: change, timings: fixture.subject.timings)
         let survey = SurveyBase(change: change)
@@ -225,12 +205,9 @@ struct ChangeRun: Sendable {
         }
     }
 
-    /// Restores a backup with a drill, if the user wants the change to be applied to restored data.
+    /// Restores a backup with a drill if the user wants that, and records the answers again, which the data may alter.
     ///
-    /// Restored data may alter what the lab answers, such as its web pages. So the answers are recorded again.
-    ///
-    /// - Parameter unchanged: The measurements of the lab without the change. They show which answers vary by
-    ///   themselves. They are always given if the user wants a restore.
+    /// - Parameter unchanged: The measurements of the base, which are always given if the user wants a restore.
     /// - Returns: The new answers, or why they are unknown. Nil without a restore, or if the lab takes no requests.
     private func restoreFirst(in checks: CheckRun, knowing unchanged: BaseMeasurements?) async throws
         -> Result<
@@ -240,7 +217,6 @@ struct ChangeRun: Sendable {
         guard let restoringDrill = restore, let unchanged else { return nil }
         try await checks.runner.run([SurveyBase(change: change), restoringDrill])
         guard let system = checks.system.surveyed else { return nil }
-        // A `Specification` is a list of requests with their answers. `ofBase` only turns an error into `.failure`.
         return try await .ofBase {
             var restoredAnswers = try await Specification(of: system, surveyedAs: system.settledSurvey())
             // Answers that vary by themselves in the base, for example at each boot, cannot be compared.

@@ -12,11 +12,7 @@ struct ReviewRun: Sendable {
     private var fixture: DrillFixture
     private let baseCommit: String
 
-    /// Prepares to check the change from `base` to `project` without applying it, for example with an OpenTofu plan.
-    ///
-    /// Such checks run only on the operator's side, so the lab's machines are not needed.
-    ///
-    /// - Parameter base: The project as it was at `baseCommit`. Its provider must be `NoMachines`.
+    /// Prepares the check; `base` is the project as it was at `baseCommit`, and its provider must be `NoMachines`.
     init(of project: DrillEnvironment, on base: DrillEnvironment, at baseCommit: String) async throws {
         let commit = await Commit(of: project.checkout)
         self.baseCommit = baseCommit
@@ -25,12 +21,9 @@ struct ReviewRun: Sendable {
         fixture.preparedAt = commit
     }
 
-    /// Runs checks that only inspect a change and do not apply it, such as an OpenTofu plan, and writes the verdict.
+    /// Runs checks that only inspect a change, such as an OpenTofu plan, and writes the verdict.
     ///
-    /// - Parameters:
-    ///   - variant: Only names the verdict, for example "applied twice". The checks are the same for every variant.
-    ///   - run: The run whose evidence gets the verdict.
-    ///   - review: Runs the checks.
+    /// - Parameter variant: Only names the verdict. The checks are the same for every variant.
     func verdict(
         on variant: Verdict.ChangeVariant?, in run: CurrentRun,
         by review: @Sendable (CheckRun) async throws -> Void
@@ -38,7 +31,6 @@ struct ReviewRun: Sendable {
         let label = CaseLabel(
             ChangeCase(afterDrill: nil, variant: variant), base: baseCommit, say: fixture.subject.say)
         return try await run.withLab(labelled: label, of: fixture) { sandbox, draft in
-            // This sandbox has only the operator's side, and no machines.
             let system = try OperatorAlone(lab: fixture.environment.profile.system(in: sandbox))
             return try await CheckRun.run(label, on: system, draft: draft) { checks in
                 await checks.note(

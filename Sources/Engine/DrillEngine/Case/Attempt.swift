@@ -15,8 +15,6 @@ struct Attempt: Sendable {
     var evidence: EvidenceCase { lab.evidence }
 
     /// Runs the phases, completes the record even if they throw, and computes the verdict.
-    ///
-    /// No phase runs if a check before the case has refused the sandbox, for example because it is not isolated.
     init(with runner: PhaseRunner, phases: () async throws -> Void) async throws {
         lab = runner.lab
         var endingError = lab.draft.refusal
@@ -38,9 +36,6 @@ struct Attempt: Sendable {
         if !hasPassedCleanly { await judgeAgainWithoutHarmlessDifferences() }
     }
 
-    /// Whether the case has run, but has not passed.
-    ///
-    /// It is false if the case never began, for example because its sandbox was not isolated.
     private var hasRunWithoutPassing: Bool { verdict.result != .passed && lab.draft.refusal == nil }
 
     /// Computes the verdict again, ignoring harmless differences such as a new time of the last login.
@@ -85,7 +80,6 @@ struct Attempt: Sendable {
 
     func say(_ line: String) { lab.say(line) }
 
-    /// Writes the verdict, and also the logs if the case did not pass.
     func finish() async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         var verdict = verdict
         if hasRunWithoutPassing, !record.withholdsOutput { saveDetails(of: &verdict) }
@@ -98,9 +92,7 @@ struct Attempt: Sendable {
         return (try evidence.finish(verdict), evidence)
     }
 
-    /// Saves the record, the logs and the full reason as evidence, and leaves a brief reason in the verdict.
-    ///
-    /// An error here does not prevent the verdict.
+    /// Saves the record, the logs and the full reason as evidence; an error here does not prevent the verdict.
     private func saveDetails(of verdict: inout Verdict) {
         let usesRealBackups = verdict.backups != nil
         let isSectionAlteredOnPurpose = verdict.mutation != nil
@@ -117,9 +109,7 @@ struct Attempt: Sendable {
         shortenReason(of: &verdict)
     }
 
-    /// Writes the last 300 lines of each log to the journal, with at most 600 characters of each line.
-    ///
-    /// Secrets are removed first, because a secret that is cut in half would no longer be recognised.
+    /// Secrets are removed before the lines are cut, because half a secret would no longer be recognised.
     private func journalLogs() {
         let journal = evidence.journal
         for var log in logs {
@@ -130,8 +120,6 @@ struct Attempt: Sendable {
     }
 
     /// Replaces a long reason with its brief form, and writes the full reason to the journal.
-    ///
-    /// This is only done for a lab that a manifest describes. Other labs keep the long reason.
     private func shortenReason(of verdict: inout Verdict) {
         guard lab.system.surveyed != nil else { return }
         let journal = evidence.journal

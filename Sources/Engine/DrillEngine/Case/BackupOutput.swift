@@ -28,7 +28,6 @@ package final class BackupOutput: Sendable {
         return "\(state)/recovery-drills/backup-output"
     }
 
-    /// The file is named after the run, the drill and the case.
     private var path: String {
         let name = evidence.folder.pathComponents.suffix(3).joined(separator: "-")
         return "\(Self.folder)/\(name).log"
@@ -66,10 +65,7 @@ package final class BackupOutput: Sendable {
         }
     }
 
-    /// Shows the user the full verdict, saves the machines' logs, and says where the output file is.
-    ///
-    /// A drill can restore a real backup of production, so its errors may contain confidential data. The verdict in the
-    /// evidence leaves such texts out. The full verdict includes them.
+    /// Shows the user the verdict with the texts that the evidence leaves out, and saves the machines' logs.
     func end(with record: CaseRecord, logs: [JournalEntry.Logged]) {
         guard isWanted else { return }
         var uncensored = record
@@ -85,8 +81,7 @@ package final class BackupOutput: Sendable {
         for effect in verdict.change?.effects ?? [] { add("\(effect.sign) \(effect.what)  \(effect.detail)") }
         for note in verdict.notes ?? [] { add("note: \(note)") }
         for warning in verdict.warnings ?? [] { show("warning: \(warning)") }
-        // An error may contain confidential data from a backup of production. A phase prints such an error at once, and
-        // puts only a placeholder into the verdict. So a reason with that placeholder tells the user nothing new.
+        // A phase prints a withheld error at once, so a reason with its placeholder tells the user nothing new.
         let isReasonAlreadyShown = verdict.reason.contains(CaseRecord.withheld)
         if verdict.result != .passed, !isReasonAlreadyShown {
             show("\(verdict.result.rawValue): \(verdict.reason)")
@@ -94,7 +89,6 @@ package final class BackupOutput: Sendable {
         for advice in verdict.advice ?? [] { show("next: \(advice)") }
     }
 
-    /// Appends the text to the file without its secrets, and returns the redacted text.
     @discardableResult
     private func save(_ text: String) -> String {
         let redacted = evidence.journal.redact(text)

@@ -17,11 +17,10 @@ package struct CaseContext: Sendable {
     package let draft: VerdictDraft
     package let evidence: EvidenceCase
     package let backupOutput: BackupOutput
-    /// The record with which the phases begin.
     package let newRecord: CaseRecord
     private(set) var round: Round
     package private(set) var clients: LedgerClients
-    /// Supplies quiet runs, which show what changes in the lab by itself; nil if no surveys are compared.
+    /// Nil if no surveys are compared.
     package var quietRuns: QuietRuns?
     let host: HostWatch
     package let probing = Probing()
@@ -74,9 +73,6 @@ package struct CaseContext: Sendable {
         host = HostWatch(of: system.sandbox) { [journal = evidence.journal] in journal.elapsed.seconds }
     }
 
-    /// Makes the record with which the phases begin, from a verdict that has no result yet.
-    ///
-    /// If there was an `earlier` attempt at the case, the record keeps the start time of that attempt.
     private static func makeRecord(
         from blank: Verdict, on system: any SystemUnderTest, after earlier: Attempt?
     ) -> CaseRecord {
@@ -94,9 +90,7 @@ package struct CaseContext: Sendable {
         return "\(fact) To find stores, run `drillctl up`, and then `drillctl init` again."
     }
 
-    /// Returns a copy of this lab for the first round of a case that has two rounds.
-    ///
-    /// That round only prepares the lab and is not judged. So the copy has its own clients, whose writes do not count.
+    /// Returns a copy with clients of its own, whose writes do not count because the first round is not judged.
     func forFirstRound() throws -> CaseContext {
         var lab = self
         lab.round = .first
@@ -115,8 +109,7 @@ package struct CaseContext: Sendable {
 
     /// Writes an entry to the journal, and returns its time in seconds since the start of the case.
     ///
-    /// If a case has two rounds, the first one only prepares the lab. Its entries are not written, because times and losses
-    /// are measured in the second round.
+    /// Entries of a first round are not written, because times and losses are measured in the second round.
     @discardableResult
     package func mark(_ entry: JournalEntry) throws -> Double {
         round == .first ? now : try evidence.journal.record(entry).at
@@ -140,7 +133,6 @@ package struct CaseContext: Sendable {
         try? evidence.journal.learn(draft.secrets(system.sandbox.safe))
     }
 
-    /// Makes the player that follows runbook sections in this lab.
     func player(human: HumanTable, stepDeadline: Duration) -> SectionPlayer {
         SectionPlayer(
             system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,

@@ -1,14 +1,10 @@
 package import Evidence
 
 /// The names that identify a case in progress messages and in its verdict.
-///
-/// An applied change and a `FidelityGate` (a check that the lab is like production) have such a label too.
 package struct CaseLabel: Sendable {
     package let drill: String
     package let name: String
-    /// The name in progress messages.
     let title: String
-    /// Reports a line of progress.
     package let say: @Sendable (String) -> Void
     /// Returns a copy of a verdict with the fields that identify this case.
     let naming: @Sendable (Verdict) -> Verdict
@@ -30,9 +26,6 @@ extension CaseLabel {
         }
     }
 
-    /// Makes the label of a change that is applied to the lab of the commit `base`.
-    ///
-    /// If the change runs in a harder variant, such as "applied twice", the title and the verdict name that variant.
     package init(_ changeCase: ChangeCase, base: String, say: @escaping @Sendable (String) -> Void) {
         let plain = CaseLabel(.apply, drill: Verdict.applySuite, name: changeCase.name, say: say)
         let title = changeCase.variant?.name(of: plain.title) ?? plain.title

@@ -8,13 +8,8 @@ import Runbooks
 public actor CaseRun {
     nonisolated let runner: PhaseRunner
     nonisolated let plan: DrillPlan
-    /// A pending phase, which records that a person recovers the lab by hand.
-    ///
-    /// `leaveToAPerson(_:)` sets it. It runs once, just before the next phase.
-    private var handOver: HandOver?
-    /// The scenario that was passed to `steadyState(of:)`, which later phases need too.
+    private var pendingHandOver: HandOver?
     private var scenario: Scenario?
-    /// The fault that was passed to `inject(_:)`, which later phases need too.
     private var fault: (any FaultInjector)?
 
     init(_ plan: DrillPlan, in lab: CaseContext) {
@@ -25,7 +20,6 @@ public actor CaseRun {
     /// Starts the clients, brings the lab into the state in which the case begins, and checks that it is healthy.
     public func steadyState(of scenario: Scenario) async throws {
         self.scenario = scenario
-        // `FirstStrike` does nothing unless the case's fault strikes twice. It then runs the first fault and recovery.
         try await run(
             OpenRealBackups(scenario: scenario), FirstSurvey(scenario: scenario, plan: plan),
             FirstStrike(scenario: scenario, plan: plan), Steady(scenario: scenario))
@@ -40,7 +34,6 @@ public actor CaseRun {
     /// Checks that the fault has taken effect, from another place than the one where it was injected.
     public func confirm() async throws {
         guard let fault else { preconditionFailure("a drill must inject the fault before it confirms it") }
-        // In the variant "found late", one more backup runs after the fault, and saves the damaged data.
         let isFoundLate = plan.variant?.kind == .foundLate
         let lateBackup = isFoundLate ? scenario?.backup : nil
         try await run(Confirm(fault: fault, lateBackup: lateBackup))
@@ -50,7 +43,7 @@ public actor CaseRun {
     ///
     /// A scenario may inject a fault in the middle of the section. The section then starts over.
     public func followSection(of scenario: Scenario) async throws {
-        useFinalCheck(of: scenario)
+        adoptExpectation(of: scenario)
         try await run(FollowSection(scenario: scenario, fault: fault, plan: plan))
     }
 
@@ -62,8 +55,6 @@ public actor CaseRun {
     /// Differences between the surveys do not make this method throw. They are judged at the end of the case, because some
     /// data changes by itself.
     public func checkLedger() async throws {
-        // `AskAfterRecovery` checks the answers to clients' requests. `SaveAgain` checks that scheduled jobs still
-        // work.
         try await run(
             ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
             Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain())
@@ -84,8 +75,8 @@ public actor CaseRun {
     /// A scenario may require the runbook to print a message about lost writes. That is not checked when a person does
     /// the recovery.
     public func leaveToAPerson(_ scenario: Scenario) {
-        useFinalCheck(of: scenario)
-        handOver = HandOver(scenario: scenario, moment: runner.lab.now)
+        adoptExpectation(of: scenario)
+        pendingHandOver = HandOver(scenario: scenario, moment: runner.lab.now)
     }
 
     /// The lab that is broken and recovered.
@@ -93,13 +84,11 @@ public actor CaseRun {
 
     private var settling: Settle { Settle(fault: fault, expectation: scenario?.expect, plan: plan) }
 
-    /// Makes `settle()` wait for the conditions that this scenario expects after the recovery.
-    private func useFinalCheck(of scenario: Scenario) { self.scenario?.expect = scenario.expect }
+    private func adoptExpectation(of scenario: Scenario) { self.scenario?.expect = scenario.expect }
 
     /// Runs the phases in order, and turns their `Objection` into the public error ``DrillEnding``.
     private func run(_ phases: any Phase...) async throws {
-        // With `drillctl break`, the user repairs the lab by hand. `handOver` is the phase that records this.
-        if let handOver = handOver.take() { try await runner.run([handOver]) }
+        if let handOver = pendingHandOver.take() { try await runner.run([handOver]) }
         do { try await runner.run(phases) } catch let objection as Objection {
             throw DrillEnding(objection)
         }

@@ -36,12 +36,9 @@ public struct DrillPlan: Sendable {
     ///
     /// The verdict of such a run never counts as evidence for the runbook.
     public var mutation: String?
-    /// What makes this case harder than usual, such as a fault that strikes twice; nil for an ordinary case.
+    /// Nil for an ordinary case.
     var variant: NightVariant?
-    /// The number of the step after which the operator stops, and begins the section again at step 1.
-    ///
-    /// It is usually nil. If starting over has made a case fail, `BreakSearch` sets it to one step after another, to
-    /// find the step that is to blame.
+    /// The only step after which the operator starts the section over; nil unless `BreakSearch` sets it.
     var onlyBreak: Int?
     /// The case's name as the profile declares it; `caseName` may differ, for example in a harder variant of the case.
     let declaredName: String
@@ -68,7 +65,6 @@ public struct DrillPlan: Sendable {
         self.stepDeadline = stepDeadline
     }
 
-    /// The case's name in progress messages.
     var title: String {
         let suffix = mutation.map { " [\($0)]" } ?? ""
         return "\(drill) / \(caseName)" + suffix
@@ -78,7 +74,6 @@ public struct DrillPlan: Sendable {
         CaseLabel(drill: drill, name: caseName, title: title, say: say, naming: naming)
     }
 
-    /// Returns a copy of the verdict with this plan's details filled in, such as the name, section and budget.
     func naming(_ blank: Verdict) -> Verdict {
         var verdict = blank
         verdict.drill = drill
@@ -94,7 +89,6 @@ public struct DrillPlan: Sendable {
         return verdict
     }
 
-    /// Returns a copy of the record with this plan's section and allowed loss filled in.
     func completing(_ blank: CaseRecord) -> CaseRecord {
         var record = blank
         record.section.lines = section.steps.map(\.position)

@@ -20,7 +20,6 @@ package final class FolderChanges: Sendable {
         }
     }
 
-    /// The modification date of everything below a folder, by path.
     private static func dates(in folder: String) -> [String: Date] {
         let files = FileManager.default
         let paths = (try? files.subpathsOfDirectory(atPath: folder)) ?? []

@@ -15,7 +15,6 @@ final class HostWatch: Sendable {
     /// If more seconds than this pass between two samples of the host's load, this process was paused.
     private static let pauseSeconds = 3.0
 
-    /// What the sampling thread shares with the case.
     private struct State {
         var delays: [Delay] = []
         /// The time of the last sample, in seconds since the start of the case.
@@ -45,7 +44,6 @@ final class HostWatch: Sendable {
         }
     }
 
-    /// Ends the watch, and records what it has seen.
     func complete(_ record: inout HostRecord) async {
         record.delays = stopSampling()
         record.slept = secondsAsleep()
@@ -53,7 +51,6 @@ final class HostWatch: Sendable {
         record.harm = await killedMachineOrFullDisk()
     }
 
-    /// Tells the sampling thread to end, and returns the periods in which the host has delayed the case.
     private func stopSampling() -> [Delay] {
         state.withLock { state in
             state.isOver = true
@@ -96,20 +93,14 @@ final class HostWatch: Sendable {
     static func delay(in span: ClosedRange<Double>, queued: Double, share: Double, isOwnLoad: () -> Bool)
         -> Delay?
     {
-        // Samples are one second apart, plus the time that the thread waits for a processor (`queued`). If the gap is
-        // much longer than that, this process was paused.
+        // Samples are one second apart, plus the time in the queue. A much longer gap means a pause of this process.
         let secondsOutsideQueue = span.upperBound - span.lowerBound - queued
         let wasPaused = secondsOutsideQueue > pauseSeconds
         if wasPaused { return Delay(span: span, share: 0) }
-        // A thread that gets little processor time shows an overloaded host. If the sandbox itself causes that load,
-        // the host is not to blame.
         let isStarvedByHost = share < starvingShare && !isOwnLoad()
         return isStarvedByHost ? Delay(span: span, share: share) : nil
     }
 
-    /// Measures the host's load once, and records a delay if the host has caused one since the last sample.
-    ///
-    /// - Parameter totalSecondsQueued: How long this thread had waited for a processor, in total, at the last sample.
     private func sample(updating totalSecondsQueued: inout Double) {
         let share = Self.shareOfProcessor()
         let previousTotal = totalSecondsQueued

@@ -11,22 +11,16 @@ import Synchronization
 struct SectionPlayer: Sendable {
     let system: any SystemUnderTest
     let journal: Journal
-    /// The secrets that the simulated operator can type, by name.
     let secrets: [String: String]
-    /// Passes the sandbox's current secrets to the journal, which redacts them from now on.
     let learnSecrets: @Sendable () -> Void
     let human: HumanTable
-    /// The case's name in progress messages.
     let title: String
     let stepDeadline: Duration
     let say: @Sendable (String) -> Void
-    /// The values for the `<placeholders>` in the section's commands, by name.
     var bindings: [String: String] = [:]
     /// Wrong values that the simulated operator types in place of secrets, by the secret's name; only tests set this.
     var slips: [String: String] = [:]
-    /// Receives the steps' output in place of the journal, if that output must stay out of the evidence.
-    ///
-    /// It is set when a drill restores a real backup of production, because a step may then print confidential data.
+    /// Receives the steps' output in place of the journal if it may quote a backup of production; otherwise nil.
     var backupOutput: BackupOutput?
     /// A check that must succeed before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}
@@ -68,7 +62,6 @@ struct SectionPlayer: Sendable {
         return (outcome, manualStepObjection.withLock(\.self) ?? ending(of: outcome))
     }
 
-    /// Does a manual step, such as switching a machine on, and returns what was done.
     private func perform(_ step: ManualAction) async throws -> ManualActionReport {
         if step.isAtTheMachines { try await beforeTouchingMachines() }
         return try await system.perform(step)
@@ -80,10 +73,6 @@ struct SectionPlayer: Sendable {
         try journal.record(entry(for: event))
     }
 
-    /// Makes the simulated operator, who types secrets at prompts.
-    ///
-    /// A test can simulate a typing mistake: if `slips` has a value for a secret, the operator types that value
-    /// instead.
     private func simulatedHuman() throws -> SimulatedHuman {
         do {
             return try SimulatedHuman(
@@ -93,7 +82,6 @@ struct SectionPlayer: Sendable {
         }
     }
 
-    /// Shows the start of a step as progress, and passes on the output of a finished step.
     private func report(_ event: SectionEvent, in section: Section) {
         if case .stepStarted(let line, _, let item, _) = event {
             say("\(section.file):\(line) \(item.firstSentence)")
@@ -102,7 +90,6 @@ struct SectionPlayer: Sendable {
         }
     }
 
-    /// Prints a step's output with `--verbose`, or gives it to `backupOutput` if it may quote a backup of production.
     private func reportOutput(of step: StepRecord, in section: Section) {
         let output = "\(step.stdout)\n\(step.stderr)"
         if let backupOutput {
@@ -112,7 +99,6 @@ struct SectionPlayer: Sendable {
         }
     }
 
-    /// Converts an event for the journal, and leaves out a step's output if it may quote a backup of production.
     private func entry(for event: SectionEvent) -> JournalEntry {
         let mayQuoteBackup = backupOutput != nil
         guard mayQuoteBackup, case .stepFinished(var record) = event else { return JournalEntry(event) }
@@ -121,11 +107,8 @@ struct SectionPlayer: Sendable {
         return JournalEntry(.stepFinished(record))
     }
 
-    /// Converts the error of a manual step into a reason to end the case, such as "the host cannot start a machine".
-    ///
-    /// Returns nil if the runbook may be to blame. The step is then treated like any other failed step.
+    /// Converts the error of a manual step into a reason to end the case; nil if the runbook may be to blame.
     private static func objection(toManualStep error: any Error, at step: ManualAction) -> Objection? {
-        // An `Objection` is already a reason to end the case.
         if let objection = error as? Objection { return objection }
         return ending(ofManualStep: error, at: step).map { Objection($0, cause: .section) }
     }
@@ -139,7 +122,6 @@ struct SectionPlayer: Sendable {
         return .unproven("the simulated operator's manual step failed: \(error)")
     }
 
-    /// Whether the runbook may be to blame for the error of a manual step; false if `drillctl` or the host caused it.
     private static func mayBeCausedByRunbook(_ error: any Error, at step: ManualAction) -> Bool {
         let isNewMachine = step == .replace
         switch error {
@@ -182,9 +164,6 @@ struct SectionPlayer: Sendable {
         }
     }
 
-    /// Whether the last step was stopped because it ran longer than the drill's `stepTimeout`.
-    ///
-    /// That setting is in the manifest. So the result is false unless a manifest describes the lab.
     private func hasHitStepTimeout(_ outcome: SectionOutcome) -> Bool {
         outcome.steps.last?.hasExpired == true && system.surveyed != nil
     }
@@ -231,7 +210,6 @@ extension StepRole {
 }
 
 extension JournalEntry {
-    /// Makes the journal's entry for an event.
     fileprivate init(_ event: SectionEvent) {
         self =
             switch event {

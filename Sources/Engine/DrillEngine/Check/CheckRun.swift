@@ -4,8 +4,6 @@ package import Operator
 package import Runbooks
 
 /// Runs a series of checks on a lab, and collects their results in one verdict; all of them must succeed.
-///
-/// It is used to judge an applied change, and to check that a lab is like production (``FidelityGate``).
 package struct CheckRun: Sendable {
     package let runner: PhaseRunner
 
@@ -14,10 +12,8 @@ package struct CheckRun: Sendable {
     /// Runs the checks in `body`, and writes the verdict even if `body` throws.
     ///
     /// - Parameters:
-    ///   - quietRuns: Shows what changes in the lab by itself; nil if no surveys are compared.
+    ///   - quietRuns: Nil if no surveys are compared.
     ///   - recordings: A folder in which the case's record is saved for this project's own tests; nil to save none.
-    ///   - round: Usually `.only`. If a drill first prepares the lab, that drill is the first round, and the checks are
-    ///     the `.second`.
     ///   - hasClients: Whether clients will write to the lab's stores, although the case may be a fidelity gate.
     package static func run(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
@@ -34,7 +30,6 @@ package struct CheckRun: Sendable {
         return try await attempt.finish()
     }
 
-    /// Prints the verdict's checks that have not been printed yet, such as those of the ledger.
     private func reportRemainingChecks(of attempt: Attempt) {
         let allChecks = attempt.verdict.checks ?? []
         // The phases have printed their own checks, which come first in the list.
@@ -46,28 +41,22 @@ package struct CheckRun: Sendable {
     package var system: any SystemUnderTest { lab.system }
 
     /// The output of the commands in `parity.yml`, as run on the lab's machines.
-    ///
-    /// Those commands show whether the lab is like production, for example by printing a program's version.
     package var observed: [ParityObservation] { lab.draft.run.record.observed }
 
-    /// Whether all checks so far have succeeded.
     package var holds: Bool { get async { await runner.record.holds } }
 
-    /// Adds the result of one check to the verdict, and prints it; `seen` is what the check has observed.
+    /// Adds the result of one check to the verdict, and prints it.
     package func record(_ name: String, holds: Bool, seen: String) async {
         await runner.update { record in lab.addCheck(.init(name: name, holds: holds, seen: seen), to: &record)
         }
     }
 
-    /// Adds a note for the reader of the verdict.
     package func note(_ sentence: String) async { await runner.update { $0.draft.note(sentence) } }
 
-    /// Lets `edit` modify the unfinished verdict, for example to add a warning.
     package func amend(_ edit: @Sendable (inout Verdict) -> Void) async {
         await runner.update { edit(&$0.draft) }
     }
 
-    /// The values of the option `--may-differ`, with which the user allows a change to alter or remove something.
     package var mayDiffer: [String] { lab.draft.mayDiffer }
 
     /// Follows a section of a runbook exactly as it is written.
@@ -88,12 +77,10 @@ package struct CheckRun: Sendable {
         }
     }
 
-    /// Prints a line of progress, after removing secrets from it.
     package func say(_ line: String) { lab.say(line) }
 }
 
 extension CaseContext {
-    /// Adds the result of a check to the record's verdict, and prints it.
     package func addCheck(_ check: Verdict.Check, to record: inout CaseRecord) {
         record.draft.add(check)
         report(check)

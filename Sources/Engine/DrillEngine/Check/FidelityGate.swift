@@ -13,9 +13,7 @@ public struct FidelityGate: Sendable, CustomStringConvertible {
     /// The title of the section with which ``check`` changes the lab; nil if it changes nothing.
     package var changingSection: String?
 
-    /// Creates a check that a healthy lab is enough like production.
-    ///
-    /// - Parameter judgesDrift: Whether the check runs even if the lab differs from its description in `parity.yml`.
+    /// Creates a gate; if `judgesDrift` is true, it runs even if the lab differs from its description in `parity.yml`.
     package init(
         name: String, summary: String, judgesDrift: Bool = false,
         check: @escaping @Sendable (CheckRun) async throws -> Void
@@ -31,7 +29,7 @@ public struct FidelityGate: Sendable, CustomStringConvertible {
 }
 
 extension DrillFixture {
-    /// Starts a new sandbox, and runs `gate` in it to check that the lab is enough like production.
+    /// Starts a new sandbox, and runs `gate` in it.
     ///
     /// - Throws: An error if no sandbox could be started for the gate.
     public func run(
@@ -39,12 +37,11 @@ extension DrillFixture {
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let label = CaseLabel(.gate, drill: gate.name, name: gate.summary, say: environment.say)
         var fixture = self
-        // Read the software versions from the machines again. Cached versions could hide a difference from production.
+        // Cached versions could hide a difference from production.
         fixture.observesAgain = true
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
-            // Normally nothing runs in a lab that differs from its description in `parity.yml` ("drift"). A check whose
-            // purpose is to report those differences must still run.
+            // A gate whose purpose is to report drift must run in spite of it.
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
             if gate.changingSection != nil {
                 draft.verdict.warn(

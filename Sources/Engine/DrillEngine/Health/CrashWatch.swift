@@ -7,7 +7,6 @@ import Machines
 ///
 /// Probes can miss such a loop, because they may succeed in the short time between two crashes.
 struct CrashWatch: Sendable {
-    /// The result of a watch.
     struct Outcome: Sendable, Equatable {
         /// The services that died while they were watched.
         var dying: [Service] = []
@@ -15,7 +14,6 @@ struct CrashWatch: Sendable {
         var down: [Service] = []
         /// Whether the watch had to wait, because some service might have been in a crash loop.
         var didWait = false
-        /// All services, as they were when the watch ended.
         var last: [Service] = []
     }
 
@@ -54,17 +52,12 @@ struct CrashWatch: Sendable {
         return Outcome(down: down, didWait: true, last: all)
     }
 
-    /// Returns how many seconds to wait before the services that may be in a crash loop (`suspects`) are read again.
-    ///
-    /// The pause ends just after a crash loop can be ruled out for all of them, but lasts at most 5 s.
+    /// The pause ends just after a crash loop can be ruled out for all suspects, but lasts at most 5 s.
     private func pauseBeforeNextReading(of suspects: [Service]) -> Double {
         let longestSecondsLeft = suspects.map(secondsLeft).max() ?? 0
         return min(longestSecondsLeft + 0.5, 5)
     }
 
-    /// How many more seconds a service must be watched.
-    ///
-    /// A service that the change has started must run for at least 30 s, even if it has never crashed.
     private func secondsLeft(for service: Service) -> Double {
         let uptime = service.status?.state == .starting ? 0 : service.uptime
         guard isNew(service), let uptime else { return service.secondsUntilTrusted }
@@ -73,7 +66,6 @@ struct CrashWatch: Sendable {
 }
 
 extension Service {
-    /// Whether the service has a crash that an `earlier` reading of the same service does not show.
     fileprivate func hasCrashed(since earlier: Service?) -> Bool {
         guard let death else { return false }
         return death.id != earlier?.death?.id

@@ -6,15 +6,12 @@ import Machines
 /// An app may crash only because its database is still starting. So a crash counts only if all other services have been
 /// running for some time.
 package struct HopeWatch: Sendable {
-    /// A service that has died this many times is in a crash loop.
     private static let deathsOfALoop = 3
 
     private let system: any SurveyedSystem
     /// The names of the services that kept dying before the change.
     private let ignored: Set<String>
     /// How many seconds all other services must have run before a crashing service counts as broken.
-    ///
-    /// Until then, an app may be crashing only because its database is still starting.
     private let calmSeconds: Double
     /// The names of the units that ran before the change.
     ///
@@ -52,7 +49,6 @@ package struct HopeWatch: Sendable {
         }
     }
 
-    /// Reads the services every few seconds until some are certain to stay broken, and returns the error that names them.
     private func firstCertainFailure() async throws -> Hopeless {
         let began = ContinuousClock.now
         var earlier: [Service] = []
@@ -90,25 +86,21 @@ package struct HopeWatch: Sendable {
         }
         let suspectNames = Set(suspects.map(\.name))
         let others = earlier.filter { !suspectNames.contains($0.name) }
-        // A service may crash just because another one, such as its database, is still starting. Then report nothing
-        // yet.
+        // A service may crash just because another one, such as its database, is still starting.
         let isAnotherStarting = others.contains { isStillStarting($0, calmSeconds: calmSeconds) }
         return isAnotherStarting ? [] : suspects
     }
 
-    /// Whether a service has crashed again since the reading `before`, and is now in a crash loop.
     private static func keepsCrashing(_ service: Service, since before: Service) -> Bool {
         guard let death = service.death, let earlierDeath = before.death else { return false }
         return death.count >= deathsOfALoop && death.id != earlierDeath.id
     }
 
-    /// Whether a crashed service has stayed down since the reading `before`, and will not be restarted.
     private static func staysDown(_ service: Service, since before: Service) -> Bool {
         guard let death = service.death, death == before.death else { return false }
         return service.uptime == nil && !service.isRestarting
     }
 
-    /// Whether a service has run for less than `calmSeconds`, or is about to start and has not crashed.
     private static func isStillStarting(_ service: Service, calmSeconds: Double) -> Bool {
         if let uptime = service.uptime { return uptime < calmSeconds }
         return service.isRestarting && service.death == nil

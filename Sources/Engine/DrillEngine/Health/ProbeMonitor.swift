@@ -21,7 +21,6 @@ struct ProbeMonitor: Sendable {
         }
     }
 
-    /// Checks one probe again and again until the task is cancelled, and returns the periods in which it has failed.
     private func failures(of name: String, _ check: () async throws -> Void) async -> [ProbeFailure] {
         var endedFailures = [ProbeFailure]()
         var ongoingFailure = ProbeFailure?.none
@@ -50,7 +49,6 @@ struct ProbeMonitor: Sendable {
         return endedFailures
     }
 
-    /// Returns the seconds to wait before a probe's next check; a slower check gets a longer pause.
     private func pauseSeconds(for name: String, isFailing: Bool, checkSeconds: Double) -> Double {
         let mustMeasureOutageExactly = judged.contains(name)
         if isFailing && mustMeasureOutageExactly { return 0 }
@@ -62,9 +60,6 @@ struct ProbeMonitor: Sendable {
         return min(checkSeconds * Double(factor), pauses.upperBound)
     }
 
-    /// Sleeps for about `seconds`, and at least for the shortest pause.
-    ///
-    /// - Parameter endsAtConfirmation: Whether to wake up early once the fault is confirmed.
     private func pause(for seconds: Double, endsAtConfirmation: Bool) async {
         let end = ContinuousClock.now + .seconds(seconds)
         while true {

@@ -7,7 +7,7 @@ package final class Probing: Sendable {
     private let task = Mutex<Task<[ProbeFailure], Never>?>(nil)
     private let isFaultConfirmed = Atomic(false)
 
-    /// Starts the lab's probes in the background, unless they are already running.
+    /// Starts the probes in the background, unless they are already running.
     ///
     /// - Parameter judged: The names of the probes that can fail the case. Their outages are measured exactly.
     package func start(in lab: CaseContext, judging judged: Set<String> = []) {
@@ -32,7 +32,6 @@ package final class Probing: Sendable {
             ProbeFailure(
                 probe: failure.probe, from: failure.from, to: failure.to, seen: record.shown(failure.seen))
         }
-        // Write each failure to the journal.
         for failure in failures { _ = try? lab.mark(failure.entry) }
         guard !failures.isEmpty else { return }
         // A change is judged by the longest outage of each probe that checks a page or a port.
@@ -41,7 +40,6 @@ package final class Probing: Sendable {
         record.draft.probeFailedSeconds = Self.totalSecondsByProbe(failures)
     }
 
-    /// Returns the longest period in which each of the `probes` has failed, by the probe's name.
     private static func longestOutages(of probes: Set<String>, in failures: [ProbeFailure]) -> [String:
         ClosedRange<Double>]
     {
@@ -49,7 +47,6 @@ package final class Probing: Sendable {
         return Dictionary(longestFirst.map { ($0.probe, $0.from...$0.to) }) { longest, _ in longest }
     }
 
-    /// Adds up for how long each probe has failed, rounded to a tenth of a second.
     private static func totalSecondsByProbe(_ failures: [ProbeFailure]) -> [String: Double] {
         let totals = Dictionary(failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +)
         return totals.mapValues { seconds in (seconds * 10).rounded() / 10 }

@@ -14,14 +14,10 @@ package struct BuildAge {
     /// an edit that was made during that build goes unnoticed.
     let builtAt: Date?
 
-    /// The age of the program that this process runs.
     package static var own: BuildAge { BuildAge(of: Bundle.main.executablePath) }
 
     init(current: Date?) { builtAt = current }
 
-    /// Finds out when the program at this path was built.
-    ///
-    /// The start of the build is used if it is known. Otherwise the date of the program's file is used.
     init(of program: String?) {
         guard let program, let linked = Self.modified(program) else {
             builtAt = nil
@@ -55,7 +51,6 @@ package struct BuildAge {
         }
     }
 
-    /// Returns the source files and script or template files below a folder; for a Swift file, returns just that file.
     private func files(at path: String) -> [String] {
         if path.hasSuffix(".swift") { return [path] }
         let allNames = (try? FileManager.default.subpathsOfDirectory(atPath: path)) ?? []

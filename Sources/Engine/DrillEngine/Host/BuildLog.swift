@@ -8,15 +8,11 @@ package final class BuildLog: Sendable {
     /// The lines that this build has logged; nil after the log is closed.
     private let lines = Mutex<[String]?>([])
 
-    /// Refers to the file `last-build.log` in the cache folder.
-    ///
     /// The file keeps the log of the previous build until the first new line is added.
     package init(in cache: Cache) { path = "\(cache.root)/last-build.log" }
 
-    /// The content of the log file; nil if there is no such file.
     package var text: String? { try? String(contentsOfFile: path, encoding: .utf8) }
 
-    /// Whether the log is still open and has no lines yet.
     var isEmpty: Bool { lines.withLock { $0?.isEmpty == true } }
 
     /// Adds a line; write errors are ignored, because the build does not depend on its log.
@@ -35,9 +31,6 @@ package final class BuildLog: Sendable {
         }
     }
 
-    /// Closes the log when the build has ended, so that further lines are ignored.
-    ///
-    /// After the build, the builder still logs a line for each sandbox that it starts. Those lines do not belong in
-    /// this file.
+    /// Ignores further lines, because the builder also logs each sandbox that it starts after the build.
     func close() { lines.withLock { $0 = nil } }
 }

@@ -20,7 +20,6 @@ public struct Commit: Sendable, Equatable {
         dirty = state.isDirty
     }
 
-    /// Whether any file differs from the commit, even one that `git status` hides; true if git fails.
     private static func isDirty(_ checkout: Checkout, asking git: Git) -> Bool {
         // These options override the user's git settings, so that a new file always counts as a difference.
         let status = git.answer([

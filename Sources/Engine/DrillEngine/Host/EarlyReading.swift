@@ -10,7 +10,6 @@ struct EarlyReading: Sendable {
     /// A digest of the profile's settings that decide what a survey reads.
     private let inputs: String
 
-    /// Surveys a sandbox; returns nil if its lab does not support surveys.
     init?(of sandbox: Sandbox, profile: any Profile) async throws {
         guard let system = try profile.system(in: sandbox).surveyed else { return nil }
         inputs = try Self.inputs(of: profile)
@@ -22,7 +21,6 @@ struct EarlyReading: Sendable {
         (try? Self.inputs(of: profile)) == inputs
     }
 
-    /// Returns a digest of the profile's settings that decide what a survey reads.
     private static func inputs(of profile: any Profile) throws -> String {
         var key = CacheKey()
         try profile.abilities.addSurveyInputs(&key, nil)

@@ -10,25 +10,22 @@ package struct FailedBuildMark: Codable, Sendable, Equatable {
 
     private static let fileName = "kept.json"
 
-    /// Creates the marker for a lab of this profile, without writing it yet.
     package init(of profile: any Profile) { profileFolder = profile.folder }
 
-    /// Reads the marker file in a sandbox's folder; returns nil if the sandbox was not kept after a failed build.
+    /// Returns nil if the sandbox was not kept after a failed build.
     init?(in folder: String) {
         guard let note = saved(Self.self, at: "\(folder)/\(Self.fileName)") else { return nil }
         self = note
     }
 
-    /// Writes the marker file into the sandbox's folder, where other processes can find it.
     package func leave(in sandbox: Sandbox) throws {
         try save(self, at: "\(sandbox.folder)/\(Self.fileName)")
     }
 }
 
 extension SandboxRoll.Entry {
-    /// The marker that names the sandbox's profile; nil unless the sandbox is kept after a failed build.
+    /// Nil unless the sandbox is kept after a failed build.
     package var keptLab: FailedBuildMark? { FailedBuildMark(in: folder) }
 
-    /// Whether a lab is being built in this sandbox, to be saved as a checkpoint.
     package var isBeingBuilt: Bool { record?.purpose == BuildVisit.purpose && keptLab == nil }
 }

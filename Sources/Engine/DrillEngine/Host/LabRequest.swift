@@ -69,7 +69,6 @@ package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendab
     package static func take(from folder: String) -> Self? {
         guard let stored = saved(Stored.self, at: file(in: folder)) else { return nil }
         unlink(file(in: folder))
-        // The asking process has created the file of answers. If it cannot be opened, no answer can be sent.
         let answersPath = answers(to: stored.asker, in: folder)
         let descriptor = open(answersPath, O_WRONLY | O_APPEND | O_CLOEXEC)
         guard descriptor >= 0 else { return nil }

@@ -16,7 +16,6 @@ extension SandboxRoll {
     /// They belong to `drillctl up` or `drillctl watch`, or were kept after a failed build.
     package var labs: [Entry] { entries.filter { $0.isLab && $0.isOwned && $0.isOfThisProject } }
 
-    /// Returns the sandbox that was kept after a failed build of this profile; nil if there is none.
     package func keptLab(of profile: any Profile) -> Entry? {
         labs.first { $0.keptLab == FailedBuildMark(of: profile) }
     }
@@ -28,7 +27,6 @@ extension SandboxRoll {
     package func enter(_ id: String?) throws -> (entry: Entry, way: WayIn) {
         let (entry, way) = try open(id)
         guard entry.isBeingBuilt else { return (entry, way) }
-        // The visit is refused if the builder has already begun to save the lab as a checkpoint.
         let isVisitAllowed = BuildVisit(in: entry.folder).begin()
         guard isVisitAllowed else {
             throw DrillError(
@@ -46,7 +44,6 @@ extension SandboxRoll.Entry {
         record?.project == nil || record?.project == SandboxRoll.currentProject
     }
 
-    /// Whether the sandbox belongs to `drillctl watch`.
     package var isWatched: Bool { record?.purpose == SandboxRoll.watched }
 
     /// Whether `drillctl down` may stop this sandbox.

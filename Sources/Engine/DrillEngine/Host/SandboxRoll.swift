@@ -91,13 +91,11 @@ public struct SandboxRoll: Sendable {
             next: "wait until `drillctl list` shows it as up or held")
     }
 
-    /// Returns the one sandbox of this project that a person can enter, and throws an error if there are none or several.
     private func onlyOpenSandbox() throws -> (entry: Entry, way: WayIn) {
         var candidates: [(entry: Entry, way: WayIn)] = []
         for entry in entries where entry.isOfThisProject {
             if let way = entry.wayIn { candidates.append((entry, way)) }
         }
-        // Prefer a running lab to one that is still being built.
         let hasRunningLab = candidates.contains { !$0.entry.isBeingBuilt }
         if hasRunningLab { candidates.removeAll(where: \.entry.isBeingBuilt) }
         guard let only = candidates.first else {

@@ -8,7 +8,6 @@ package actor SpareSandbox {
     /// A spare sandbox that a case has taken over.
     struct Taken {
         let sandbox: Sandbox
-        /// The latest survey of the sandbox; nil if there is none.
         let reading: EarlyReading?
         /// The time since the restore of the sandbox began.
         let age: Duration
@@ -19,14 +18,11 @@ package actor SpareSandbox {
     /// Scheduled jobs run in the sandbox while it waits. So over time it differs from a lab that has just started.
     private static let lifetime = Duration.seconds(900)
 
-    /// The task that replaces a spare that is too old.
-    private var renewing: Task<Void, Never>?
-    /// The task that starts the spare sandbox from the checkpoint; its result is that sandbox, or nil after an error.
-    private var restoring: Task<Sandbox?, Never>?
-    /// The task that checks whether the spare must be deleted or replaced.
-    private var monitoring: Task<Void, Never>?
-    /// The task that surveys the spare again and again.
-    private var surveying: Task<Void, Never>?
+    private var renewalTask: Task<Void, Never>?
+    /// Its result is the spare sandbox, or nil after an error.
+    private var restoringTask: Task<Sandbox?, Never>?
+    private var monitoringTask: Task<Void, Never>?
+    private var surveyingTask: Task<Void, Never>?
     private var began = ContinuousClock.now
     private var latestSurvey: EarlyReading?
     /// Whether the spare sandbox has started and its first survey has ended.
@@ -36,8 +32,7 @@ package actor SpareSandbox {
 
     package init() {}
 
-    /// Whether a spare sandbox exists or is being restored.
-    package var isThere: Bool { restoring != nil }
+    package var isThere: Bool { restoringTask != nil }
 
     /// Starts to restore a spare sandbox in the background, if the host has room and there is no spare yet.
     package func prepare(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
@@ -45,14 +40,13 @@ package actor SpareSandbox {
     {
         guard await hostHasRoom(asking: builder), !isThere else { return }
         began = .now
-        restoring = Task {
+        restoringTask = Task {
             try? await builder.restore(checkpoint, purpose: "ready for the next saved section")
         }
-        surveying = Task { await keepSurveying(profile) }
-        monitoring = Task { await monitor(checkpoint, of: profile, by: builder) }
+        surveyingTask = Task { await keepSurveying(profile) }
+        monitoringTask = Task { await monitor(checkpoint, of: profile, by: builder) }
     }
 
-    /// Whether a new sandbox could start on this host without waiting; false if that cannot be found out.
     private func hostHasRoom(asking builder: CheckpointBuilder) async -> Bool {
         do {
             let reasonToWait = try await builder.obstacle()
@@ -62,14 +56,12 @@ package actor SpareSandbox {
         }
     }
 
-    /// Whether another sandbox waits for room on this host; to be safe, true if that cannot be found out.
+    /// To be safe, this is true if the answer cannot be found out.
     private func isRoomNeeded(asking builder: CheckpointBuilder) async -> Bool {
         guard let waitingSandboxes = try? await builder.waiting() else { return true }
         return waitingSandboxes != 0
     }
 
-    /// Checks the spare every second: deletes it if another sandbox needs the room, and replaces it if it is too old.
-    ///
     /// This task is cancelled when the spare is taken or deleted, and it must then change nothing more.
     private func monitor(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
         async
@@ -80,13 +72,12 @@ package actor SpareSandbox {
             let isTooOld = ContinuousClock.now > began + Self.lifetime
             if isTooOld {
                 // `renew` cancels this monitoring task, so it needs a task of its own.
-                renewing = Task { await renew(checkpoint, of: profile, by: builder) }
+                renewalTask = Task { await renew(checkpoint, of: profile, by: builder) }
                 return
             }
         }
     }
 
-    /// Deletes the spare sandbox, and then starts a new one unless this task was cancelled.
     private func renew(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder) async
     {
         let oldSandbox = await detachSpare()?.value
@@ -94,17 +85,13 @@ package actor SpareSandbox {
         if !Task.isCancelled { await prepare(checkpoint, of: profile, by: builder) }
     }
 
-    /// Sleeps, and returns false if the task was cancelled.
     private func sleepUnlessCancelled(for duration: Duration) async -> Bool {
         (try? await Task.sleep(for: duration)) != nil
     }
 
-    /// Surveys the spare sandbox again and again, so that the latest survey is always recent.
-    ///
-    /// A case compares the lab with that survey. If the survey were old, the case would be blamed for the changes that
-    /// the lab has made by itself since then.
+    /// Keeps the survey recent, so that a case is not blamed for what the lab has changed by itself since then.
     private func keepSurveying(_ profile: any Profile) async {
-        guard let sandbox = await restoring?.value else { return }
+        guard let sandbox = await restoringTask?.value else { return }
         repeat {
             let newSurvey = try? await EarlyReading(of: sandbox, profile: profile)
             // After a cancellation, the sandbox is no longer the spare, so its survey must not be kept.
@@ -118,7 +105,7 @@ package actor SpareSandbox {
     /// Deletes the spare sandbox, even if it is still starting.
     package func discard() async {
         // A renewal in progress could start a new spare, so it must end first.
-        if let renewal = renewing.take() {
+        if let renewal = renewalTask.take() {
             renewal.cancel()
             await renewal.value
         }
@@ -132,7 +119,7 @@ package actor SpareSandbox {
     func take() async -> Taken? {
         // `detachSpare()` clears these two properties, so they are copied first.
         let survey = latestSurvey
-        let surveyTask = surveying
+        let surveyTask = surveyingTask
         guard let restoreTask = detachSpare() else { return nil }
         let sandbox = await waitForSandbox(from: restoreTask)
         // A survey in progress must have stopped before the caller uses the sandbox.
@@ -147,7 +134,6 @@ package actor SpareSandbox {
         return Taken(sandbox: sandbox, reading: survey, age: began.duration(to: .now))
     }
 
-    /// Waits for the task that restores the sandbox, and cancels that task if the caller is cancelled.
     private func waitForSandbox(from restoreTask: Task<Sandbox?, Never>) async -> Sandbox? {
         await withTaskCancellationHandler {
             await restoreTask.value
@@ -160,10 +146,10 @@ package actor SpareSandbox {
     ///
     /// - Returns: The task that restores the sandbox, which may still be running; nil if there is no spare.
     private func detachSpare() -> Task<Sandbox?, Never>? {
-        monitoring.take()?.cancel()
-        surveying.take()?.cancel()
+        monitoringTask.take()?.cancel()
+        surveyingTask.take()?.cancel()
         latestSurvey = nil
         isReady = false
-        return restoring.take()
+        return restoringTask.take()
     }
 }

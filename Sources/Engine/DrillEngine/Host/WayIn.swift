@@ -21,8 +21,7 @@ public struct WayIn: Sendable, Codable {
     /// - Throws: An error of the file system.
     public static func leave(to system: any SystemUnderTest) throws {
         let sandbox = system.sandbox
-        // `isDrilled: false` makes uncommitted files visible to the person who enters. A drill sees only committed
-        // files.
+        // Unlike a drill, the person who enters may see uncommitted files.
         let operatorSide = try system.operatorRoot(isDrilled: false)
         let commandPrefix = sandbox.namespace.operatorCommand(operatorSide, [])
         let way = WayIn(machines: sandbox.plan.hosts, provider: sandbox.provider.name, door: commandPrefix)

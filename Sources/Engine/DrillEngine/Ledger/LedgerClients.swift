@@ -12,9 +12,7 @@ import Synchronization
 /// log of events, and both files count time from the same start. So the writes can be judged again later, without a
 /// running lab.
 package final class LedgerClients: Sendable {
-    /// The names of the stores that the clients write to.
     package let stores: [String]
-    /// The file in which the clients record their writes.
     package let journal: URL
     private let namespace: Namespace
     private let process = Mutex<NamespaceProcess?>(nil)
@@ -31,8 +29,7 @@ package final class LedgerClients: Sendable {
 
     /// Creates the clients of a case, which record each time as seconds since the start of the case.
     ///
-    /// - Parameter round: `.only` for an ordinary case. The variant "struck twice" breaks and recovers the lab twice,
-    ///   in the rounds `.first` and `.second`. Only the second round's writes are saved as evidence and read back.
+    /// The writes of a first round are not saved as evidence, and are not read back.
     convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseContext.Round)
         throws
     {
@@ -80,8 +77,6 @@ package final class LedgerClients: Sendable {
         try SharedPath(planFile).replace(with: plan.encoded())
     }
 
-    /// Returns the settings that tell `ledger-client` how to reach the stores, and which signal files to watch.
-    ///
     /// The drill creates the file `burst` to ask for writes at full speed, and the file `prompt` to ask for one write now.
     private static func basicPlan(named name: String, for stores: Stores, in sandbox: Sandbox, epoch: UInt64)
         -> LedgerPlan
@@ -155,15 +150,11 @@ package final class LedgerClients: Sendable {
                     || history.showsEffectOfFault(injected: injected, confirmed: confirmed)
             }
         } catch is WaitError {
-            // Ignore the timeout. A store whose client writes rarely may have had no write yet, and the case goes on
-            // anyway.
+            // A store whose client writes rarely may have had no write yet, and the case goes on anyway.
         }
     }
 
-    /// Waits until stores acknowledge writes again.
-    ///
-    /// Each store must have acknowledged a write that was sent after `moment`. Its latest answer must also be an
-    /// acknowledgement.
+    /// Waits until each store has acknowledged a write that was sent after `moment`, and its latest answer is no failure.
     ///
     /// - Parameters:
     ///   - moment: Seconds since the start of the case.
@@ -229,19 +220,16 @@ package final class LedgerClients: Sendable {
         var testDataPrefix = ""
         for bytes in data.split(separator: UInt8(ascii: "\n")) {
             guard let line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
-            // The clients' test values must stay in the journal. They are computed from `prefix`, which appears only in
-            // the line that a client logs when it starts. So remember `prefix` for the later lines.
+            // Only the line that a client logs when it starts has the prefix, from which the test values are computed.
             testDataPrefix = line.prefix ?? testDataPrefix
             cleanedJournal += try Self.withoutLabOutput(line, testDataPrefix: testDataPrefix).encoded()
         }
         try cleanedJournal.write(to: journal)
     }
 
-    /// Returns a line of the ledger in which a placeholder replaces each text that may have come from the lab.
     private static func withoutLabOutput(_ line: LedgerLine, testDataPrefix: String) -> LedgerLine {
         var cleaned = line
-        // `detail` may hold output of the lab, such as an error message. The exception is the event `began`, whose
-        // `detail` only says whether the client writes or reads.
+        // The `detail` of `began` only says whether the client writes or reads. Any other may quote the lab.
         let mayQuoteLab = line.detail != nil && line.event != .began
         if mayQuoteLab { cleaned.detail = CaseRecord.withheld }
         if let content = line.content {
@@ -252,8 +240,7 @@ package final class LedgerClients: Sendable {
         return cleaned
     }
 
-    /// Shortens the read timeout of each store whose last write failed, because such a store will probably not
-    /// answer.
+    /// A store whose last write has failed will probably not answer, so it gets less time.
     private func shortenReadTimeouts() throws {
         let stores = try LedgerJournal(contentsOf: journal.path).stores
         var plan = plan
@@ -273,7 +260,6 @@ package final class LedgerClients: Sendable {
         await process.withLock { $0.take() }?.kill()
     }
 
-    /// Reads all writes back from every store, and adds the results to the file of recorded writes.
     func readBack() async throws {
         let recordedStores = try LedgerJournal(contentsOf: journal.path).stores.values
         let writeCount = recordedStores.map(\.history.writes.count).reduce(0, +)
@@ -282,7 +268,6 @@ package final class LedgerClients: Sendable {
         let reader = try await startClient("read")
         do {
             try await eventually("every store is read back", within: readTimeout) { () -> Void? in
-                // Returning nil makes `eventually` try again.
                 let isStillReading = reader.exit == nil
                 return isStillReading ? nil : ()
             }
@@ -293,7 +278,6 @@ package final class LedgerClients: Sendable {
         }
     }
 
-    /// Starts `ledger-client` in the sandbox; `verb` is "write" or "read".
     private func startClient(_ verb: String) async throws -> NamespaceProcess {
         // A cancelled case must not start a client. It could change the file of writes after the verdict has recorded the
         // file's checksum.
@@ -303,11 +287,7 @@ package final class LedgerClients: Sendable {
             environment: environment, log: journal.path)
     }
 
-    /// Waits until the recorded writes of each store meet a condition.
-    ///
-    /// - Parameters:
-    ///   - goal: The condition in words for the error message, such as "has acknowledged a write".
-    ///   - writer: The process that writes to the stores. If it exits, the case is unproven.
+    /// Waits until the recorded writes of each store meet a condition, which `goal` describes for the error message.
     private func waitUntilEach(
         of stores: [String], _ goal: String, writer: NamespaceProcess?,
         condition: @escaping @Sendable (WriteHistory) -> Bool
@@ -327,9 +307,6 @@ package final class LedgerClients: Sendable {
         }
     }
 
-    /// Checks that the recorded writes of each store meet a condition.
-    ///
-    /// - Throws: `NotYet`, which names each store that does not meet it, with that store's last error.
     private static func require(
         _ condition: (WriteHistory) -> Bool, ofEach stores: [String], in ledger: LedgerJournal
     ) throws {
@@ -350,7 +327,6 @@ package final class LedgerClients: Sendable {
         do {
             ledger = try LedgerJournal(contentsOf: journal.path)
         } catch let error as LedgerError where error.line != nil {
-            // An error with a line number means that this line is invalid.
             throw Hopeless("\(error)")
         }
         if let exit = writer?.exit {
@@ -362,8 +338,6 @@ package final class LedgerClients: Sendable {
 
 extension WriteHistory {
     /// Whether the last write has waited unusually long for its answer.
-    ///
-    /// The limit is 2 s plus three times the duration of the slowest acknowledged write.
     fileprivate func showsHangingWrite(now: () -> Double) -> Bool {
         guard let last = writes.last, last.answered == nil else { return false }
         let acknowledgedWrites = writes.filter { $0.outcome == .acknowledged }
@@ -374,9 +348,7 @@ extension WriteHistory {
 
     /// Whether the recorded writes already show that the store still works after the fault, or that it is broken.
     ///
-    /// - Parameters:
-    ///   - injected: When the fault was injected.
-    ///   - confirmed: When the fault was confirmed. A write sent earlier may have arrived before the fault took effect.
+    /// A write that was sent before `confirmed` may have arrived before the fault took effect, so it shows nothing.
     fileprivate func showsEffectOfFault(injected: Double, confirmed: Double) -> Bool {
         let answeredSinceFault = writes.filter { write in write.answered != nil && write.ended >= injected }
         guard let latest = answeredSinceFault.last, latest.sent >= confirmed else { return false }
@@ -386,7 +358,6 @@ extension WriteHistory {
         return failureCount >= 2
     }
 
-    /// Whether the store has acknowledged a write that was sent after `moment`, and its latest answer is no failure.
     fileprivate func acceptsWrites(since moment: Double) -> Bool {
         let hasNewWrite = writes.contains { write in write.sent >= moment && write.outcome == .acknowledged }
         let lastAnswered = writes.last { $0.answered != nil }

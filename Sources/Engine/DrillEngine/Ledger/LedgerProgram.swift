@@ -9,7 +9,6 @@ import Foundation
 package enum LedgerProgram {
     private static let name = "ledger-client"
     private static let file = HostFiles.built(name)
-    /// The program's path inside a sandbox.
     static let inside = "/harness/\(name)"
 
     /// Maps the program's path inside a sandbox to its file on this host; empty if it has not been built.
@@ -17,9 +16,6 @@ package enum LedgerProgram {
         FileManager.default.isExecutableFile(atPath: file) ? [inside: file] : [:]
     }
 
-    /// Checks that the program has been built.
-    ///
-    /// - Throws: ``DrillError`` if the program is missing.
     static func need() throws {
         guard built.isEmpty else { return }
         throw DrillError(

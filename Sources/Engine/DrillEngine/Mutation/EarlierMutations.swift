@@ -6,15 +6,11 @@ import Foundation
 /// That command runs a case many times, each time with one thing removed, such as a step of the runbook. After an
 /// interruption, it reuses these verdicts instead of starting again.
 struct EarlierMutations: Sendable {
-    /// The verdicts, with those of the newest run first.
     private var verdicts: [Verdict] = []
 
-    /// Creates an empty list, so that every mutation is run.
     init() {}
 
-    /// Reads the verdicts of earlier runs from an evidence folder.
-    ///
-    /// A run counts only if it used the same playbooks, runbook files, checkpoint and program as `digests` describes.
+    /// Reads the verdicts of the earlier runs that have used the same lab as `digests` describes.
     init(in store: EvidenceStore, madeWith digests: Digests) {
         let runNames = (try? store.runs()) ?? []
         for name in runNames.sorted(by: >) {
@@ -29,19 +25,16 @@ struct EarlierMutations: Sendable {
 
     /// Returns the verdict that an earlier run gave the same case with this alteration; nil if it must be run now.
     ///
-    /// - Parameter begun: The verdict of the planned run, which has no result yet. It names the case, the mutation
-    ///   and the section to look for.
+    /// - Parameter begun: The verdict of the planned run, which has no result yet.
     func verdict(of alteration: some Alteration, like begun: Verdict) -> Verdict? {
         verdicts.first { earlier in Self.isSameTest(earlier, begun) && alteration.isAnswered(by: earlier) }
     }
 
-    /// Whether two runs used the same playbooks, runbook files, checkpoint, and sources of this program (the harness).
     private static func isSameLab(_ left: Digests, _ right: Digests) -> Bool {
         left.plays == right.plays && left.runbookFiles == right.runbookFiles
             && left.checkpoint == right.checkpoint && left.harness == right.harness
     }
 
-    /// Whether two verdicts come from the same case and mutation, with the same section, budgets and drill.
     private static func isSameTest(_ left: Verdict, _ right: Verdict) -> Bool {
         let hasSameNames =
             left.drill == right.drill && left.case == right.case && left.mutation == right.mutation

@@ -3,9 +3,7 @@ public import Runbooks
 
 /// Something that is done differently in one run of a case: a ``Mutation``, or the removal of an ``Exemption``.
 protocol Alteration: Sendable {
-    /// Changes the plan of the case, for example by removing a step.
     func apply(to plan: inout DrillPlan)
-    /// Returns the changed scenario of the case, for example without its fault.
     func applied(to scenario: Scenario) -> Scenario
     /// Whether the verdict of a run with this alteration is clear enough that the case need not be run again.
     func isAnswered(by verdict: Verdict) -> Bool
@@ -32,7 +30,6 @@ public enum Mutation: Sendable, Hashable {
         }
     }
 
-    /// Whether `verdict` is the expected result of this control, for example `failed` for an empty section.
     func expects(_ verdict: Verdict, of one: DrillCase) -> Bool {
         switch self {
         case .none, .without:
@@ -49,14 +46,12 @@ public enum Mutation: Sendable, Hashable {
 }
 
 extension Mutation: Alteration {
-    /// Whether the verdict of a run with this mutation is clear enough that the case need not be run again.
     func isAnswered(by verdict: Verdict) -> Bool {
         if verdict.result != .unproven { return true }
         // Without its fault, a case is expected to be unproven, because the fault cannot be confirmed.
         return self == .faultOff && verdict.cause == .notConfirmed
     }
 
-    /// Records the mutation's name in the plan, and removes from the plan's section the steps that must not run.
     func apply(to plan: inout DrillPlan) {
         plan.mutation = name
         switch self {
@@ -66,7 +61,6 @@ extension Mutation: Alteration {
         }
     }
 
-    /// Returns the scenario, adjusted for this mutation.
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if self == .faultOff { scenario.fault = scenario.fault.switchedOff }

@@ -18,7 +18,6 @@ public struct MutationReport: Sendable, Encodable {
         /// The verdict's reason.
         public let reason: String
 
-        /// Records the verdict that a case got with a mutation, and whether a correct drill should give that verdict.
         init(_ mutation: Mutation, of one: DrillCase, _ verdict: Verdict) {
             self.case = one.name
             self.mutation = mutation.name
@@ -53,7 +52,6 @@ public struct MutationReport: Sendable, Encodable {
         /// Why a case did not pass without the step; nil if all cases passed.
         public let reason: String?
 
-        /// Decides whether a step is needed, from the verdicts of the cases that were run without it.
         init(_ step: Step, without verdicts: [Verdict]) {
             let failed = verdicts.first { $0.result == .failed }
             let unproven = verdicts.first { $0.result == .unproven }
@@ -74,10 +72,9 @@ public struct MutationReport: Sendable, Encodable {
         }
     }
 
-    /// The result of running a drill without one of its exemptions, such as `skipRestart`.
+    /// The result of running a drill without one of its exemptions.
     package struct ExemptionResult: Sendable, Encodable {
         package let exemption: String
-        /// The names of the cases that the exemption applies to.
         package let cases: [String]
         package var finding = StepResult.Need.notNeeded
         /// The reason why the exemption is needed or unproven; nil if it is not needed.
@@ -92,7 +89,6 @@ public struct MutationReport: Sendable, Encodable {
     public var steps: [StepResult] = []
     package var exemptions: [ExemptionResult] = []
 
-    /// Whether every case that was run without a change has passed.
     var passesAsWritten: Bool {
         let unchangedRuns = controls.filter { $0.mutation == Mutation.none.name }
         return unchangedRuns.allSatisfy(\.asExpected)

@@ -19,7 +19,6 @@ public final class MutationRun: Sendable {
         case steps
     }
 
-    /// The counts for the progress messages.
     private struct Progress {
         /// The number of mutations that have a verdict, including verdicts from an earlier run.
         var done = 0
@@ -53,7 +52,6 @@ public final class MutationRun: Sendable {
 
     /// Runs the controls, and then tests whether each step is needed.
     ///
-    /// The controls are the runs whose correct verdict is known: as written, with an empty section, and without the fault.
     /// As many cases run at the same time as the host has room for.
     public func report() async throws -> MutationReport {
         guard let drill = cases.first?.drill else { throw DrillError("there is no case to mutate") }
@@ -71,7 +69,6 @@ public final class MutationRun: Sendable {
         return report
     }
 
-    /// Tests for all steps at the same time whether they are needed, and returns the results in the runbook's order.
     private func results(ofSteps casesOfStep: [Step: [DrillCase]]) async throws -> [MutationReport.StepResult]
     {
         let stepsInOrder = casesOfStep.sorted { left, right in left.key.position < right.key.position }
@@ -80,7 +77,6 @@ public final class MutationRun: Sendable {
         }
     }
 
-    /// Pairs each case with each selected control: the run as written, with an empty section, or without the fault.
     private func plannedControls() -> [(mutation: Mutation, one: DrillCase)] {
         var mutations: [Mutation] = []
         // Testing the steps requires a case that passes as written, so that run is added too.
@@ -90,7 +86,7 @@ public final class MutationRun: Sendable {
         return cases.flatMap { one in mutations.map { mutation in (mutation, one) } }
     }
 
-    /// Returns each step with the cases that run it; the result is empty if the steps are not to be tested.
+    /// The result is empty if the steps are not to be tested.
     private func casesByStep(of drill: String) throws -> [Step: [DrillCase]] {
         guard parts.contains(.steps) else { return [:] }
         var casesOfStep: [Step: [DrillCase]] = [:]
@@ -101,7 +97,6 @@ public final class MutationRun: Sendable {
         return casesOfStep
     }
 
-    /// Runs a case as a control, for example with an empty section, and reports whether it got the expected verdict.
     private func result(ofControl mutation: Mutation, in one: DrillCase) async throws
         -> MutationReport.Control
     {
@@ -109,8 +104,6 @@ public final class MutationRun: Sendable {
         return MutationReport.Control(mutation, of: one, verdict)
     }
 
-    /// Finds out whether a step is needed, by running the cases one after another with that step left out.
-    ///
     /// One failed case proves that the step is needed, so the remaining cases are not run.
     private func result(of step: Step, in cases: [DrillCase]) async throws -> MutationReport.StepResult {
         var verdicts: [Verdict] = []
@@ -126,7 +119,6 @@ public final class MutationRun: Sendable {
 
     /// Finds out which exemptions are really needed, by running the cases without each one.
     ///
-    /// An exemption is a setting that switches off a check. For example, `skipRestart` switches off the reboot test.
     /// The results are sorted by the name of their first case, and then by the name of the exemption.
     package func exemptions() async throws -> [MutationReport.ExemptionResult] {
         let casesOfExemption = try casesByExemption()
@@ -142,17 +134,13 @@ public final class MutationRun: Sendable {
         }
     }
 
-    /// Returns the most runs that it can take to test whether these settings, such as `skipRestart`, are needed.
-    ///
-    /// A trial compares two runs: one without the setting, and one of the unchanged case. Trials of the same case share
-    /// the unchanged run.
+    /// Each trial takes two runs, but the trials of one case share its unchanged run.
     private static func maximumRunCount(toTest casesOfExemption: [Exemption: [DrillCase]]) -> Int {
         let trials = casesOfExemption.flatMap { exemption, cases in cases.flatMap(exemption.trials) }
         let unchangedCases = Set(trials.map(\.asWritten))
         return trials.count + unchangedCases.count
     }
 
-    /// Returns each exemption with the cases that it applies to.
     private func casesByExemption() throws -> [Exemption: [DrillCase]] {
         var casesOfExemption: [Exemption: [DrillCase]] = [:]
         for one in cases {
@@ -164,10 +152,7 @@ public final class MutationRun: Sendable {
         return casesOfExemption
     }
 
-    /// Runs some unchanged cases in advance, and caches their verdicts.
-    ///
-    /// Settings such as `skipRestart` are later tested in parallel, each against the verdict of an unchanged case. With
-    /// an empty cache, several of those tests would start the same case at the same time.
+    /// Caches the verdicts of some unchanged cases, which several parallel trials would otherwise each start.
     private func runBaselinesInAdvance(for casesOfExemption: [Exemption: [DrillCase]]) async throws {
         // Take only the first case of each setting. Its test may end after that case, and never need the others.
         var firstCases: Set<DrillCase> = []
@@ -177,9 +162,6 @@ public final class MutationRun: Sendable {
         _ = try await Self.sideBySide(Array(firstCases)) { one in try await self.verdictOfUnchanged(one) }
     }
 
-    /// Finds out whether any of `cases` needs a setting that switches off a check, such as `skipRestart`.
-    ///
-    /// Each trial runs one case without the setting and with it. The setting is needed if the case passes only with it.
     private func result(of exemption: Exemption, in cases: [DrillCase]) async throws
         -> MutationReport.ExemptionResult
     {
@@ -197,14 +179,11 @@ public final class MutationRun: Sendable {
         return result
     }
 
-    /// Looks for a reason to keep a setting such as `skipRestart`, by running a case without the setting and with it.
-    ///
-    /// - Returns: The finding `needed` or `unproven`, with its reason; nil if this case does not need the setting.
+    /// Returns the finding `needed` or `unproven` with its reason; nil if this case does not need the exemption.
     private func reasonToKeep(_ exemption: Exemption, in trial: Exemption.Trial) async throws
         -> (finding: MutationReport.StepResult.Need, reason: String)?
     {
         let withoutSetting = try await verdict(of: exemption, in: trial.without)
-        // If the case passes without the setting and has no warnings, there is no reason to keep the setting.
         if withoutSetting.result == .passed, withoutSetting.warnings == nil { return nil }
 
         let withSetting = try await verdictOfUnchanged(trial.asWritten)
@@ -217,15 +196,9 @@ public final class MutationRun: Sendable {
         return nil
     }
 
-    /// Explains why two runs of a case, with and without a setting, were inconclusive.
+    /// Explains why a trial was inconclusive; nil if it was conclusive, and the exemption can be removed.
     ///
     /// Call it only after ``Exemption/need(in:asWritten:)`` has returned nil.
-    ///
-    /// - Parameters:
-    ///   - exemption: The setting, such as `skipRestart`.
-    ///   - without: The verdict without the setting.
-    ///   - asWritten: The verdict with the setting.
-    /// - Returns: Nil if the runs were conclusive, and the setting can be removed.
     private static func whyUnproven(_ exemption: Exemption, without: Verdict, asWritten: Verdict) -> String? {
         if without.result == .passed { return nil }
         // Here `without` is unproven, and its reason says why.
@@ -237,7 +210,6 @@ public final class MutationRun: Sendable {
         return "it does not pass as written: \(asWritten.reason)"
     }
 
-    /// Returns the verdict of the unchanged case, and runs the case only if that verdict is not known yet.
     private func verdictOfUnchanged(_ one: DrillCase) async throws -> Verdict {
         if let cachedVerdict = unaltered.withLock({ $0[one] }) { return cachedVerdict }
         let verdict = try await verdict(of: Mutation.none, in: one)
@@ -245,9 +217,7 @@ public final class MutationRun: Sendable {
         return verdict
     }
 
-    /// Runs a case with one alteration, such as a removed step, and returns its verdict.
-    ///
-    /// If an earlier run has already tested the same alteration, its verdict is returned instead.
+    /// Runs a case with one alteration, unless an earlier run already has its verdict.
     private func verdict(of alteration: some Alteration, in one: DrillCase) async throws -> Verdict {
         let plan = try plan(of: one, with: alteration)
         let plannedRun = plan.naming(Verdict(drill: one.drill, case: one.name))
@@ -263,9 +233,7 @@ public final class MutationRun: Sendable {
         return ending.verdict
     }
 
-    /// Returns the plan of a case or of a bad-night variant, with the alteration applied.
     private func plan(of one: DrillCase, with alteration: some Alteration) throws -> DrillPlan {
-        // A bad-night variant has no plan of its own. It uses the plan of its original case, `one.plain`.
         var plan = try fixture.environment.plan(drill: one.drill, case: one.plain.name)
         plan.caseName = one.name
         plan.variant = one.variant
@@ -273,14 +241,12 @@ public final class MutationRun: Sendable {
         return plan
     }
 
-    /// Counts a mutation as done because an earlier run has its verdict, and prints that verdict.
     private func announceReuse(of verdict: Verdict, titled title: String) {
         guard !Task.isCancelled else { return }
         progress.withLock { $0.done += 1 }
         fixture.environment.say("\(title): \(verdict.result.rawValue), as in an earlier run")
     }
 
-    /// Counts a mutation that has just run, and tells the user how long the remaining ones may take.
     private func announceFinishedRun() {
         // A mutation that Ctrl-C interrupted does not count as done.
         guard !Task.isCancelled else { return }
@@ -296,7 +262,6 @@ public final class MutationRun: Sendable {
         fixture.environment.say("\(doneSoFar); this may take up to \(secondsLeft.asTime) more")
     }
 
-    /// Calls `work` for all items at the same time, and returns the results in the order of the items.
     private static func sideBySide<Item: Sendable, Value: Sendable>(
         _ items: [Item], _ work: @escaping @Sendable (Item) async throws -> Value
     ) async throws -> [Value] {

@@ -12,7 +12,7 @@ public struct ManualSteps: Sendable {
     ///
     /// The limit is generous, because an emulated machine on a busy host may take minutes. The drill's budget,
     /// and not this limit, decides whether the recovery was fast enough.
-    private static let boot = Duration.seconds(300)
+    private static let bootTimeout = Duration.seconds(300)
 
     /// Prepares the manual steps of a sandbox.
     ///
@@ -36,17 +36,16 @@ public struct ManualSteps: Sendable {
 
     /// Switches a machine on, and waits until it has booted.
     @Sendable public func switchOn(_ machine: String) async throws {
-        try await sandbox.machine(machine).powerOn(deadline: Self.boot)
+        try await sandbox.machine(machine).powerOn(deadline: Self.bootTimeout)
     }
 
     /// Replaces a machine with a blank one that the operator can log in to.
     @Sendable public func replace(_ machine: String) async throws {
         let machine = try sandbox.machine(machine)
-        try await machine.replace(deadline: Self.boot)
+        try await machine.replace(deadline: Self.bootTimeout)
         try await introduce(machine)
     }
 
-    /// Does what a person would do at machines that do not answer, and reports what that person saw and did.
     private func bringBack() async throws -> ManualActionReport {
         let hanging = try await machines(where: { try await $0.isHanging })
         var report = try await forMachinesThatAreOff("switched on", switchOn)
@@ -60,7 +59,6 @@ public struct ManualSteps: Sendable {
         return report
     }
 
-    /// Plugs in the network cable of each machine that is unplugged.
     private func plugInLooseCables(addingTo report: inout ManualActionReport) async throws {
         let unplugged = try await machines(where: { await !$0.isPluggedIn })
         guard !unplugged.isEmpty else { return }
@@ -86,11 +84,9 @@ public struct ManualSteps: Sendable {
         try await switchOn(machine)
     }
 
-    /// Runs `act` for all machines that are off, at the same time, and reports what the person saw and did.
-    ///
-    /// - Parameter deed: The words that describe the action in the report, such as "switched on".
+    /// Acts on all machines that are off, at the same time.
     private func forMachinesThatAreOff(
-        _ deed: String, _ act: @escaping @Sendable (String) async throws -> Void
+        _ reportedVerb: String, _ act: @escaping @Sendable (String) async throws -> Void
     ) async throws -> ManualActionReport {
         let machinesOff = try await machines(where: { await !$0.isOn })
         let powerStates = sandbox.machines.keys.sorted().map { name in
@@ -99,10 +95,9 @@ public struct ManualSteps: Sendable {
         try await sandbox.everyMachine(machinesOff) { machine in try await act(machine.name) }
         return ManualActionReport(
             saw: powerStates.joined(separator: "; "),
-            did: machinesOff.isEmpty ? "nothing" : "\(deed) \(machinesOff.joined(separator: ", "))")
+            did: machinesOff.isEmpty ? "nothing" : "\(reportedVerb) \(machinesOff.joined(separator: ", "))")
     }
 
-    /// Returns the sorted names of the machines that meet a condition.
     private func machines(where condition: (any Machine) async throws -> Bool) async throws -> [String] {
         var names: [String] = []
         for machine in sandbox.machines.values where try await condition(machine) {

@@ -4,10 +4,7 @@ package import Machines
 extension Machine {
     /// Runs a command that must succeed, as root on this machine, and returns its standard output.
     ///
-    /// The command is sent to the agent, which is the drill's own helper program on the machine.
-    ///
-    /// - Parameter failing: The error's message if the command fails.
-    /// - Throws: ``DrillError`` with the command's error output, if its exit status is not 0.
+    /// - Throws: ``DrillError`` with the message `failing` and the command's error output, if its exit status is not 0.
     @discardableResult
     package func mustRun(
         _ command: [String], input: String? = nil, deadline: Duration = .seconds(20), failing: String

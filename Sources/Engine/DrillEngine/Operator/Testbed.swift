@@ -40,7 +40,6 @@ public struct Testbed: Sendable {
         self.slowdown = slowdown
     }
 
-    /// Returns a copy with other mounts or variables on the operator's side.
     package func with(_ change: (inout OperatorRoot) -> Void) -> Testbed {
         var root = root
         change(&root)
@@ -61,7 +60,6 @@ public struct Testbed: Sendable {
         return Output(exit: Int(result.exit), stdout: result.stdout, stderr: result.stderr)
     }
 
-    /// Runs a command in the working folder on the operator's side, and throws an error if it does not end in time.
     private func runAsOperator(_ command: [String], input: String?, timeout: Duration) async throws -> Output
     {
         // This shell makes new files private, changes to the working folder, and then starts the command.

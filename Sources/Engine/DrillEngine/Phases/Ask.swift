@@ -13,9 +13,6 @@ package struct Ask: Phase {
     /// The requests to send, each with the answer of the unchanged lab; a failure if those answers could not be read.
     package let base: Result<Specification, Objection>
     /// Whether this phase runs before the case's last survey.
-    ///
-    /// An early phase sends its requests only if they are known to change no data, because the survey would report the
-    /// change.
     var isEarly = false
 
     package init(base: Result<Specification, Objection>, isEarly: Bool = false) {
@@ -23,18 +20,14 @@ package struct Ask: Phase {
         self.isEarly = isEarly
     }
 
-    /// Whether this phase still runs after the change has failed a check, to show which requests are broken.
-    ///
-    /// A case may have an early and a final `Ask` phase. Only the final one runs after a failure.
+    /// After a failed check, the final `Ask` still runs, to show which requests are broken.
     package var explainsFailure: Bool { !isEarly }
 
-    /// Sends client requests to the lab, and records the answers for a comparison with those of the unchanged lab.
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // A survey begins only when the lab is healthy, so the lab has been healthy since the last one began.
         guard let system = lab.system.surveyed,
             let healthySince = record.survey?.lastReadingBegan
         else { return }
-        // A request may change data, such as a visit counter. A later survey would report that as damage.
         if mayDisturbLaterSurvey { return }
         // The requests are sent at most once before a reboot, and once after it.
         let isAfterBoot = record.hasRestarted
@@ -47,7 +40,6 @@ package struct Ask: Phase {
             let shouldWaitFor = ruleForWaiting(comparedWith: base, record)
             let began = lab.now
             if answersRecord.rounds.isEmpty { lab.say("asking what clients get after \(record.subject)") }
-            // If an answer differs from that of the unchanged lab, `shouldWaitFor` decides whether to retry.
             let answers = try await system.answers(
                 untilLike: base, healthyFor: began - healthySince, isAwaited: shouldWaitFor)
             answersRecord.rounds.append(
@@ -56,16 +48,12 @@ package struct Ask: Phase {
         }
     }
 
-    /// Whether the requests might change data before a later survey reads it.
     private var mayDisturbLaterSurvey: Bool {
         let areRequestsHarmless = (try? base.get().leavesNoTrace) == true
         return isEarly && !areRequestsHarmless
     }
 
-    /// Returns a function that says whether to keep repeating a request whose answer differs from the base's answer.
-    ///
-    /// A service may still be starting, so waiting can help. There is no wait if a check has already failed, if earlier
-    /// requests showed the same difference, or if the user allows the difference.
+    /// Returns whether to keep repeating a request whose answer differs, because a service may still be starting.
     private func ruleForWaiting(comparedWith base: Specification, _ record: CaseRecord) -> (AnswerDifference)
         -> Bool
     {
@@ -90,7 +78,6 @@ package struct Ask: Phase {
 struct AskAfterRecovery: Phase {
     let cause = Verdict.Cause.answers
 
-    /// Compares the lab's answers with those of a healthy lab, if the recovery has changed settings or permissions.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, rules.schema.judgesBySurvey, record.surveysData,
             lab.system.surveyed != nil,
@@ -98,19 +85,13 @@ struct AskAfterRecovery: Phase {
         else { return }
         let mayAnswerDifferently = survey.hasOtherSetUp(by: rules) || survey.hasOtherPermissions(by: rules)
         guard mayAnswerDifferently else { return }
-        // Get the correct answers from the cache, or from a healthy lab in a second sandbox.
         let base = try await Result.ofBase { try await quietRuns.specification(in: .beside, say: lab.say) }
         let earlierDoubts = record.doubts
         try await Ask(base: base).run(in: lab, &record)
-        // If `Ask` could not get the lab's answers, it has added a reason for the verdict `unproven` (a doubt).
-        // Manifests with a `schema` below 4 have milder rules, under which that is only a note.
         if !rules.schema.accountsForDamage { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
     }
 
-    /// Turns each doubt that was added after `earlierDoubts` into a note.
-    ///
-    /// A doubt makes the case unproven, but a note does not. This is for manifests with a `schema` below 4, whose
-    /// verdict must not depend on whether the lab's answers to clients could be read.
+    /// A doubt makes the case unproven, but a note does not.
     private func turnNewDoubtsIntoNotes(keeping earlierDoubts: [Objection], in record: inout CaseRecord) {
         for doubt in record.doubts.dropFirst(earlierDoubts.count) {
             record.note(quoting: "Also, \(doubt.reason).")

@@ -7,10 +7,8 @@ struct BackUpAgain: Phase {
     let cause = Verdict.Cause.backup
     let backup: Scenario.Backup?
 
-    /// Takes the case's backup again after the recovery, and fails the case if that does not work.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        // If the manifest has `schema: 3` or higher, the backup must still work after a recovery.
-        // In the variant "struck twice", the second recovery needs a new backup, whatever the schema is.
+        // The second recovery of "struck twice" needs a new backup, whatever the schema is.
         let isBeforeSecondFault = lab.round == .first
         guard let backup, record.rules?.schema.judgesBySurvey == true || isBeforeSecondFault else { return }
         lab.say("taking the backup again")

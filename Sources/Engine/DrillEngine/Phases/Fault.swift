@@ -14,15 +14,10 @@ struct Inject: Phase {
     var backup: Scenario.Backup?
     var isRelapse = false
 
-    /// Injects the fault, and records how many seconds of writes each store may lose.
-    ///
-    /// Some cases inject a second fault during the recovery (`isRelapse`). It does not change the recorded time of the
-    /// fault, so the recovery time still counts from the first one.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         if isRelapse {
             try await inject(loggingLabStateAs: "the middle of the recovery", in: lab, &record)
-            // The first fault has already recorded the losses that the backup and the case allow. Add only the loss
-            // that the second fault allows.
+            // The first fault has already recorded the losses that the backup and the case allow.
             recordAllowedLoss(fault.allowedLoss, in: &record)
             return
         }
@@ -36,14 +31,11 @@ struct Inject: Phase {
         lab.probing.start(in: lab)
     }
 
-    /// Records how many seconds of writes each of these stores may lose, and replaces any earlier value for that store.
     private func recordAllowedLoss(_ secondsByStore: [String: Double], in record: inout CaseRecord) {
         record.draft.ledger.concededSeconds.merge(secondsByStore) { _, new in new }
     }
 
-    /// Prepares and injects the fault, and returns the moment when the injection began.
-    ///
-    /// - Parameter state: What the lab was doing before the fault, such as "steady state". It is only used in the log.
+    /// Returns the moment when the injection began, in seconds since the start of the case.
     @discardableResult
     private func inject(loggingLabStateAs state: String, in lab: CaseContext, _ record: inout CaseRecord)
         async throws -> Double
@@ -64,11 +56,10 @@ struct Inject: Phase {
     /// - Parameter moment: The time of the fault, in seconds since the start of the case.
     private func allowedLoss(at moment: Double, _ record: CaseRecord) -> [String: Double] {
         var seconds = fault.allowedLoss
-        // Each entry is a time before the fault. `discards` lists stores that may lose writes from after the fault, so
-        // they get 0 s. They still need an entry, because it marks them as stores that the section will restore.
+        // These stores may lose only writes from after the fault. The entry of 0 s marks them as stores that the
+        // section will restore.
         for store in record.rules?.discards ?? [] where seconds[store] == nil { seconds[store] = 0 }
-        // A store that fails over to a delayed replica may lose any write from before the fault. So its allowed loss is
-        // the time from the start of the case to the fault.
+        // A store that fails over to a delayed replica may lose any write from before the fault.
         for store in record.rules?.lagging ?? [] { seconds[store] = moment }
         // A store that is restored from the backup may lose the writes since that backup.
         for store in backup?.stores ?? [] { seconds[store] = record.backedUp.map { moment - $0 } }
@@ -88,10 +79,6 @@ struct Confirm: Phase {
     var lateBackup: Scenario.Backup?
     var isRelapse = false
 
-    /// Checks that the fault has taken effect, and records that.
-    ///
-    /// For a second fault during the recovery (`isRelapse`), the confirmation is only logged. The record keeps the
-    /// details of the first fault.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let seen = try await provingNothing(.notConfirmed, "the fault was not confirmed") {
             try await fault.confirm()
@@ -108,8 +95,6 @@ struct Confirm: Phase {
     }
 
     /// Does the drill's own work between the fault and the runbook's first step, which does not count as recovery time.
-    ///
-    /// It records what the fault has damaged. In the bad-night variant "found late", it also backs up the damaged lab.
     private func workBeforeSection(
         confirmedAt moment: Double, in lab: CaseContext, _ record: inout CaseRecord
     )
@@ -122,15 +107,11 @@ struct Confirm: Phase {
         record.draft.addWait(lab.now - moment)
     }
 
-    /// Finds out which stores and files the fault has damaged.
-    ///
-    /// Then it waits for automatic reactions to the fault, such as a sync by Argo CD. In production, these would also
-    /// happen before an operator begins.
+    /// Also waits for automatic reactions to the fault, which in production would happen before an operator begins.
     private func observeDamage(confirmedAt moment: Double, in lab: CaseContext, _ record: inout CaseRecord)
         async throws
     {
         if let injected = record.injected {
-            // Let the clients try a write to each store. Meanwhile, `trace` records the state of the files.
             try lab.clients.prompt(since: moment)
             await lab.trace(\.afterFault, &record)
             try await lab.clients.tryEveryStore(broken: injected, since: moment) { lab.now }

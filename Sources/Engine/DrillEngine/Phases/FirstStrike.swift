@@ -12,10 +12,6 @@ struct FirstStrike: Phase {
     let scenario: Scenario
     let plan: DrillPlan
 
-    /// Breaks and recovers the lab a first time, if the case's fault strikes twice.
-    ///
-    /// This first round uses separate clients and a copy of `record`. Only its survey and its list of steps are copied
-    /// back.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let strikesTwice = lab.round == .second
         guard strikesTwice else { return }
@@ -32,7 +28,6 @@ struct FirstStrike: Phase {
         lab.say("the same fault comes again")
     }
 
-    /// The phases that break the lab, recover it, and take a new backup.
     private var phases: [any Phase] {
         let fault = scenario.fault
         return [

@@ -7,9 +7,6 @@ import Operator
 import Runbooks
 
 /// Follows the section of the runbook exactly as it is written.
-///
-/// Some cases inject a second fault in the middle of the section. The steps before that fault run first. After the
-/// fault, the section starts again from its first step.
 struct FollowSection: Phase {
     let cause = Verdict.Cause.section
     let scenario: Scenario
@@ -18,7 +15,6 @@ struct FollowSection: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let confirmed = record.confirmed ?? 0
-        // The stores that the fault does not affect must accept writes before the section begins.
         try await Self.requireWrites(to: fault?.bystanders ?? [], since: confirmed, in: lab)
         let player = makePlayer(confirmedAt: confirmed, in: lab, record)
         try await followUntilRelapse(with: player, in: lab, &record)
@@ -37,7 +33,6 @@ struct FollowSection: Phase {
         record.endSection(of: scenario, at: lab.now)
     }
 
-    /// Returns the player that runs the section's steps in place of the operator.
     private func makePlayer(confirmedAt confirmed: Double, in lab: CaseContext, _ record: CaseRecord)
         -> SectionPlayer
     {
@@ -53,9 +48,6 @@ struct FollowSection: Phase {
         return player
     }
 
-    /// Runs the first steps of the section, and then injects and confirms the case's second fault (its relapse).
-    ///
-    /// Most cases have no second fault, and this function then does nothing.
     private func followUntilRelapse(
         with player: SectionPlayer, in lab: CaseContext, _ record: inout CaseRecord
     )
@@ -73,9 +65,7 @@ struct FollowSection: Phase {
         try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
     }
 
-    /// Whether this case is known to lose writes, so that an error message may say "writes are lost".
-    ///
-    /// Call this only for a case that requires its section to print a message (`Scenario.lossNotice`).
+    /// Whether this case, which requires a loss notice, is known to lose writes.
     private func isLossCertain(in lab: CaseContext, _ record: CaseRecord) -> Bool {
         // In a lab that is defined in Swift, a case requires a message from the runbook only if it loses writes.
         let isFromManifest = lab.system.surveyed != nil
@@ -86,14 +76,7 @@ struct FollowSection: Phase {
         return hasTakenBackup
     }
 
-    /// Checks that the section has printed the required message about lost writes.
-    ///
-    /// If the message is missing, the problem is stored in `record.section.silence`. The later phase `Settle` then
-    /// fails the case.
-    ///
-    /// - Parameters:
-    ///   - outputs: What each step has printed.
-    ///   - isLossCertain: Whether to begin the description of that problem with "writes are lost".
+    /// Records if the section has not printed the required message about lost writes; `Settle` then fails the case.
     private func checkLossNotice(
         _ notice: Scenario.LossNotice, in outputs: [String], isLossCertain: Bool, _ record: inout CaseRecord
     ) {
@@ -102,7 +85,6 @@ struct FollowSection: Phase {
             record.section.silence = prefix + "no step of the section printed \"\(notice.words)\""
             return
         }
-        // Some notices also require the time of the last write that was not lost.
         guard let findLastSurvivingWrite = notice.lastSurvivor else { return }
         if let time = findLastSurvivingWrite(outputs) {
             record.ledger.reportedLoss = record.injectedAt?.timeIntervalSince(time)
@@ -113,7 +95,6 @@ struct FollowSection: Phase {
         }
     }
 
-    /// Fails the case unless each of `stores` accepts a write after `confirmed`, the time of the fault's confirmation.
     private static func requireWrites(to stores: Set<String>, since confirmed: Double, in lab: CaseContext)
         async throws
     {
@@ -127,13 +108,8 @@ struct FollowSection: Phase {
 }
 
 extension CaseRecord {
-    /// Records that the section has ended at `moment`.
-    ///
-    /// If a person repairs the lab by hand instead, the end time is not known yet. The phase `Settle` records it later,
-    /// when the probes succeed.
+    /// After a recovery by hand the end time is not known yet, and `Settle` records it when the probes succeed.
     mutating func endSection(of scenario: Scenario, at moment: Double) {
-        // Some cases lose more writes than the map allows on purpose, to test that the section reports the loss. Record
-        // that too, so that the check of the writes accepts it.
         ledger.mayExceedBudget = scenario.lossNotice?.mayExceedBudget == true
         section.isFollowed = true
         if !section.isByHand { followed = moment }
@@ -155,7 +131,6 @@ extension SectionPlayer {
         throw ending
     }
 
-    /// Records the steps that have run, their failed commands, and the time that a person would have needed.
     private func addSteps(of outcome: SectionOutcome, to record: inout CaseRecord) {
         record.draft.steps += outcome.steps.map(Verdict.Step.init)
         record.addSandboxRemarks(of: outcome)
@@ -173,9 +148,8 @@ extension SectionPlayer {
     ///
     /// - Returns: Nil if the failure counts against the runbook.
     private func lackOfSandbox(shownBy outcome: SectionOutcome, _ record: CaseRecord) async -> Explanation? {
-        // Manifests with a `schema` below 4 keep their older rule: a failed step is always blamed on the runbook.
-        // Never blame the sandbox in a mutation test, which removes steps on purpose. A removed step may be the one
-        // that installs the missing tool.
+        // A mutation removes steps on purpose, perhaps the one that installs the missing tool. So the sandbox is not to
+        // blame then.
         let isSectionAltered = record.draft.mutation != nil
         guard record.rules?.schema.accountsForDamage == true, !isSectionAltered,
             let lastStep = outcome.steps.last

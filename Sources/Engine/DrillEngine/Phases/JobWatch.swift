@@ -5,8 +5,7 @@ package import Surveys
 private actor JobWatch {
     private let system: any SystemUnderTest
     private let record: CaseRecord
-    /// The jobs that have run since the last survey.
-    private var unsurveyed: [String] = []
+    private var jobsSinceLastSurvey: [String] = []
     private(set) var damage: [JobDamage] = []
 
     init(of system: any SystemUnderTest, _ record: CaseRecord) {
@@ -17,29 +16,25 @@ private actor JobWatch {
     /// Surveys the lab after a job, and records any new damage; returns false if the survey was skipped.
     func check(after job: EndedJob) async -> Bool {
         let isJobNewOrAffected = !existsInBase(job.id) || job.readsChangedFile
-        // A survey after every job would be slow. So skip it if the change has not affected the job that just ended,
-        // and has not added the next job. A later survey will still find any damage.
+        // A survey after every job would be slow, and a later survey will still find any damage.
         if !isJobNewOrAffected, let next = job.next, existsInBase(next) {
-            unsurveyed.append(job.id)
+            jobsSinceLastSurvey.append(job.id)
             return false
         }
         let differences = await newDifferences()
-        // Several jobs may have run since the last survey, and any of them may have done the damage. But a job that the
-        // change has added or affected is the most likely cause, so it is blamed alone.
-        let otherSuspects = isJobNewOrAffected ? [] : unsurveyed
+        // Any job since the last survey may have done the damage. But one that the change has added or affected is the
+        // most likely cause, so it is blamed alone.
+        let otherSuspects = isJobNewOrAffected ? [] : jobsSinceLastSurvey
         damage += differences.map { JobDamage($0, by: job.id, or: otherSuspects) }
-        unsurveyed = []
+        jobsSinceLastSurvey = []
         return true
     }
 
-    /// Whether the scheduled job with this id already existed before the change.
     private func existsInBase(_ id: String) -> Bool {
         record.change?.savedBefore?.jobs.contains { $0.id == id } == true
     }
 
-    /// Surveys the lab, and returns only the differences that were not found before.
-    ///
-    /// If the survey fails, the result is empty. The next survey can still find the damage.
+    /// If the survey fails, the result is empty, and the next survey can still find the damage.
     private func newDifferences() async -> [SurveyComparison.ItemFinding] {
         guard let survey = record.survey, let rules = record.rules,
             let system = system.surveyed,

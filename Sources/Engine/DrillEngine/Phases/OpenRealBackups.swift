@@ -4,17 +4,12 @@ import Judges
 /// The backup files from production that a case restores.
 package struct RealBackups: Sendable {
     /// The name of the `git config` setting with which a user asks to see the lab's output.
-    ///
-    /// That output is normally hidden after a restore of a production backup, because it may contain real data.
     package static let outputSetting = CaseRecord.outputSetting
 
     let files: [Verdict.Backup]
     /// Whether the user has asked to see the lab's output and logs, although they may contain data from production.
     let keepsOutput: Bool
 
-    /// Creates the list of backups.
-    ///
-    /// If `keepsOutput` is true, the user sees the output of the lab's commands, although it may contain real data.
     package init(files: [Verdict.Backup], keepsOutput: Bool) {
         self.files = files
         self.keepsOutput = keepsOutput
@@ -26,7 +21,6 @@ struct OpenRealBackups: Phase {
     let cause = Verdict.Cause.start
     let scenario: Scenario
 
-    /// Finds the backups from production, names them in the verdict, and keeps the lab's output out of the evidence.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let open = scenario.realBackups else { return }
         guard !record.section.isByHand else {

@@ -49,10 +49,7 @@ package func provingNothing<Value>(
 }
 
 extension CaseRecord {
-    /// Runs `body`, and records its error instead of throwing it, so that the other checks can go on.
-    ///
-    /// The error is added to `doubts`, the list of reasons why the case is unproven. The reason reads "<message>:
-    /// <error>".
+    /// Runs `body`, and records its error as the doubt "<message>: <error>", so that the other checks can go on.
     package mutating func unprovenIfThrowing(
         _ cause: Verdict.Cause, _ message: String, _ body: (inout CaseRecord) async throws -> Void
     ) async throws {

@@ -1,8 +1,6 @@
 package import Judges
 
 /// Runs phases, and owns the record that they share.
-///
-/// The phases belong to a drill's case, to an applied change, or to a test that the lab is still like production.
 package actor PhaseRunner {
     nonisolated let lab: CaseContext
     package private(set) var record: CaseRecord

@@ -10,14 +10,11 @@ package struct ReadBack: Phase {
 
     package init(occasion: LedgerRecord.Occasion = .recovered) { self.occasion = occasion }
 
-    /// Stops the clients, reads their writes back, and records which writes were found.
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         if occasion == .recovered { lab.say("reading every write back") }
         try await lab.clients.end()
         do { try await lab.clients.readBack() } catch {
-            // The last phase (`WindUp`) retries a failed reading, but only if it was the case's first. The reading
-            // after a reboot gets no retry. So record its partial result now (as `.broken`), or the verdict would omit
-            // it.
+            // `WindUp` does not retry the reading after a reboot, so the verdict would omit its partial result.
             let isReadingAfterReboot = occasion == .booted
             if isReadingAfterReboot { try? Self.recordReading(.broken, in: lab, &record) }
             throw error
@@ -25,7 +22,6 @@ package struct ReadBack: Phase {
         try Self.recordReading(occasion, in: lab, &record)
     }
 
-    /// Records which writes the clients have found in the stores.
     static func recordReading(
         _ occasion: LedgerRecord.Occasion, in lab: CaseContext, _ record: inout CaseRecord
     )
@@ -34,7 +30,6 @@ package struct ReadBack: Phase {
         let reading = try LedgerRecord.Reading(
             occasion, at: lab.now, of: Data(contentsOf: lab.clients.journal))
         record.ledger.readings.append(reading)
-        // Write each store's counts, such as its lost writes, to the case's journal.
         let accountOfEachStore = LedgerCheck.all(in: record).last?.accounts ?? []
         for account in accountOfEachStore {
             try lab.mark(.ledger(.init(account)))

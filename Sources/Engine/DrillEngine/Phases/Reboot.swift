@@ -8,9 +8,7 @@ package struct Reboot: Phase {
     package let cause = Verdict.Cause.restart
     /// How long the lab's services may take to start after the boot.
     package let timeout: Duration
-    /// The phase that checked the lab after the recovery, kept so that its checks can be repeated after the reboot.
-    ///
-    /// It is nil in `drillctl apply`, which has no recovery.
+    /// The checks after the recovery, which are repeated after the reboot; nil in `drillctl apply`.
     var settling: Settle?
 
     package init(timeout: Duration) { self.timeout = timeout }
@@ -20,7 +18,6 @@ package struct Reboot: Phase {
         self.settling = settling
     }
 
-    /// Reboots the machines and checks the lab again, or notes in the verdict why the reboot is left out.
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, rules.schema.judgesBySurvey, let system = lab.system.surveyed
         else { return }
@@ -37,7 +34,6 @@ package struct Reboot: Phase {
         )
         let began = lab.now
         try await check(system, in: lab, &record) { record in
-            // `restart` also waits until the lab is healthy, and throws `FailedBoot` if it stays unhealthy.
             record.rebooted = try await system.restart()
         }
         // The survey has waited for the services that start late.
@@ -55,12 +51,10 @@ package struct Reboot: Phase {
                     record.change?.failedAtBoot = error.names
                     throw error
                 }
-                // Repeat the case's own `expect` check, if it has one.
                 _ = try await settling?.expectation?()
             }
             try await settling?.awaitEndOfFault(in: lab, &record)
             try await lab.run([ReadBack(occasion: .booted)], filling: &record)
-            // Each store must also accept a new write.
             try await failCaseOnError(in: lab, record) { try await LedgerClients.write(to: system) }
             try await Survey(settling: timeout).run(in: lab, &record)
         }
@@ -72,17 +66,13 @@ package struct Reboot: Phase {
         do {
             try await body(&record)
         } catch let error where !Task.isCancelled && !alreadyNamesBoot(error) {
-            // Reword the error, so that the verdict says that the problem appeared only after the reboot.
+            // The verdict must say that the problem appeared only after the reboot.
             throw Objection(error, cause: .health).afterBoot(in: record)
         }
     }
 
-    /// Whether the error already names the reboot as its cause, and so needs no rewording.
     private func alreadyNamesBoot(_ error: any Error) -> Bool { (error as? Objection)?.cause == cause }
 
-    /// Runs a check after the reboot, and fails the case if the check throws an error for which the reboot is to blame.
-    ///
-    /// Other errors, such as an interruption, are thrown unchanged.
     private func failCaseOnError(in lab: CaseContext, _ record: CaseRecord, _ body: () async throws -> Void)
         async throws
     {
@@ -101,7 +91,6 @@ package struct Reboot: Phase {
         }
     }
 
-    /// Whether the reboot is to blame for an error; false for an interruption, or for an error of this program.
     private func isBlamedOnBoot(_ error: any Error) -> Bool {
         let isOfThisProgram = error is DrillEnding || error is BoundaryError || error is EvidenceError
         return !Task.isCancelled && !isOfThisProgram

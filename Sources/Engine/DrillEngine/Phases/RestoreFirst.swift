@@ -1,7 +1,7 @@
 package import Evidence
 package import Judges
 
-/// Restores the lab's data with a drill, so that a change can then be applied to the restored data.
+/// Restores the lab's data with a drill, so that a change such as a migration can be tried on the restored data.
 ///
 /// The restore only has to finish. Its quality is not judged here.
 package struct RestoreFirst: Phase {
@@ -14,10 +14,6 @@ package struct RestoreFirst: Phase {
         self.plan = plan
     }
 
-    /// Runs a drill that restores a backup, so that `drillctl apply` can try a change on the restored data.
-    ///
-    /// For example, a migration can then be tried on a backup of production. If the drill ends early, the change is not
-    /// applied, and its verdict is `unproven`.
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // The drill only prepares the lab. It gets its own clients and record, so that the change is judged separately.
         let lab = try lab.forFirstRound()
@@ -40,7 +36,6 @@ package struct RestoreFirst: Phase {
             next: "drillctl run \(one.drill)")
     }
 
-    /// Returns the phases that break and restore the lab; none of them judges the restored data.
     private func phases(of scenario: Scenario) -> [any Phase] {
         let fault = scenario.fault
         return [
@@ -51,7 +46,6 @@ package struct RestoreFirst: Phase {
         ]
     }
 
-    /// Copies the facts about the restore from the drill's record into the change's record.
     private func copyFactsOfRestore(from drillRecord: CaseRecord, to record: inout CaseRecord) {
         record.withholdsOutput = drillRecord.withholdsOutput
         record.section.hasBegun = drillRecord.section.hasBegun

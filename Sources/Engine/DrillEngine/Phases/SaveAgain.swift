@@ -9,9 +9,7 @@ import Surveys
 struct SaveAgain: Phase {
     let cause = Verdict.Cause.backup
 
-    /// Records what the scheduled jobs save in the recovered lab, and in a healthy lab for comparison.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        // Only a manifest with `schema: 4` or higher asks for this check.
         guard let rules = record.rules, rules.schema.accountsForDamage, record.surveysData,
             let survey = record.survey, let lastSurvey = survey.readings.last?.after
         else { return }
@@ -24,7 +22,6 @@ struct SaveAgain: Phase {
                 "The lab's settings have changed, and only `drillctl run` checks that its jobs still save its data."
             )
         }
-        // An error in this block makes the case unproven, but does not end it.
         try await record.unprovenIfThrowing(cause, "it is not known what the jobs save after the recovery") {
             record in
             let saved = try await lab.runJobs(jobs, surveyedAs: lastSurvey, &record)

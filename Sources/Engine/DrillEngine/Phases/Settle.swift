@@ -20,10 +20,8 @@ struct Settle: Phase {
         if try await awaitEndOfFault(in: lab, &record) == .goneLate {
             probesSucceededAt = try await awaitRecovery(in: lab, &record)
         }
-        // `followed` is the time at which the section ended. If a person has recovered the lab by hand, it is still
-        // nil, and the time of the successful probes is used.
+        // After a recovery by hand, the section has no end time yet.
         record.followed = record.followed ?? probesSucceededAt
-        // Each store must accept a new write. This wait is usually short, because the clients are still writing.
         try await awaitWrites(since: probesSucceededAt, in: lab) { [record] in
             await lostData(in: lab, record)
         }
@@ -34,7 +32,6 @@ struct Settle: Phase {
         try await awaitWrites(since: awaitHealth(of: lab).at, in: lab) { [] }
     }
 
-    /// Waits until the fault is gone, and fails the case if it stays.
     @discardableResult
     func awaitEndOfFault(in lab: CaseContext, _ record: inout CaseRecord) async throws -> FaultEnd {
         let began = lab.now
@@ -52,7 +49,6 @@ struct Settle: Phase {
         } catch let ending as DrillEnding {
             throw Objection(ending, cause: .faultRemains)
         }
-        // In these two cases, the drill could not check whether the fault is gone.
         if case .unproven(let reason) = end {
             record.doubts.append(.unproven(.faultRemains, Explanation([reason])))
         }
@@ -79,19 +75,16 @@ struct Settle: Phase {
         return true
     }
 
-    /// Returns the failure "the fault is still there", with a list of any lost data.
     private func objection(
         to remains: FaultRemains, after wait: Objection.Wait, in lab: CaseContext, _ record: CaseRecord
     ) async -> Objection {
         let lost = await lostData(in: lab, record)
-        // `remains.next` tells the user what to do if the check is wrong and the fault is really gone. Lost data shows
-        // that the check is right, so the advice is then left out.
+        // The advice is for a check that may be wrong, but lost data shows that it is right.
         let advice = lost.isEmpty ? remains.next : nil
         let signs = Explanation(lost + [remains.sign], next: advice)
         return .failed(.faultRemains, "\(FaultRemains.words): \(signs)", after: wait)
     }
 
-    /// Waits until the fault is gone.
     private func endOfFault(_ record: CaseRecord) async throws -> FaultEnd {
         guard let rechecked = fault?.rechecked else {
             return try await fault?.askUntilGone(within: plan.settling) ?? .gone
@@ -112,8 +105,7 @@ struct Settle: Phase {
     private func awaitRecovery(in lab: CaseContext, _ record: inout CaseRecord) async throws -> Double {
         let began = lab.now
         var health = try await awaitHealth(of: lab)
-        // Some things, such as a database's settings, must return to their state before the fault (the baseline).
-        // That can take time, in which the lab may break again. So check its health after each wait.
+        // Returning to the baseline can take time, in which the lab may break again.
         while try await hadToWaitForBaseline(lab) { health = try await awaitHealth(of: lab) }
         // A missing warning matters less than an unhealthy lab, so it is checked after the health.
         try requireWarningOfLostWrites(in: record)
@@ -128,7 +120,6 @@ struct Settle: Phase {
         return health.at
     }
 
-    /// Fails the case if the section had to warn the operator about lost writes, and did not.
     private func requireWarningOfLostWrites(in record: CaseRecord) throws {
         guard let missingWarning = record.section.silence else { return }
         let reason = Explanation([missingWarning])
@@ -136,10 +127,7 @@ struct Settle: Phase {
         throw Objection.failed(.section, reason, withoutOutput: reason)
     }
 
-    /// Records the recovery time: how long it took from the fault to a healthy lab.
-    ///
-    /// Delays that the drill itself has caused are subtracted. The time that a person would need for the manual steps
-    /// is added.
+    /// The drill's own delays do not count, but the time that a person would need for the manual steps does.
     private func recordRecoveryTime(healthyAt healthy: Double, in record: inout CaseRecord) {
         record.healthy = healthy
         let sinceFault = healthy - (record.injected ?? 0)
@@ -166,17 +154,14 @@ struct Settle: Phase {
         }
     }
 
-    /// Returns the failure of a case whose lab has not become healthy.
     private func objection(
         toUnhealthyLab error: any Error, checkedSince firstCheckBegan: Double, in lab: CaseContext
     ) -> Objection {
-        // If the lab has data from a production backup, the verdict must not quote the lab's output. So prepare a
-        // second reason, with only the names of the failed checks.
+        // The verdict needs a reason without the lab's output if the lab has data from a production backup.
         let namesOnly: Explanation? = (error as? Unhealthy).map { unhealthy in
             "\(complaint): \(unhealthy.names.joined(separator: ", "))"
         }
-        // The failure records how long the drill has waited in vain. If one check has timed out, that is the duration
-        // of this check alone.
+        // If one check has timed out, the drill has waited in vain only for the duration of this check.
         let timedOutCheckBegan = (error as? WaitError).map { timeout in lab.now - timeout.waited.seconds }
         let failedWait = lab.wait(since: timedOutCheckBegan ?? firstCheckBegan)
         return .failed(cause, "\(complaint): \(error)", withoutOutput: namesOnly, after: failedWait)
@@ -197,7 +182,6 @@ struct Settle: Phase {
         }
     }
 
-    /// Describes the data that has disappeared or shrunk since the first survey.
     private func lostData(in lab: CaseContext, _ record: CaseRecord) async -> [String] {
         guard let rules = record.rules, let after = await survey(of: lab, record) else { return [] }
         return record.survey?.compare(after, by: rules).differences.filter(\.isLostData).facts ?? []
@@ -214,8 +198,6 @@ struct Settle: Phase {
     }
 
     /// Waits until the lab matches its baseline, and returns false if it matched at once.
-    ///
-    /// The baseline is a record of what a recovery must not change.
     private func hadToWaitForBaseline(_ lab: CaseContext) async throws -> Bool {
         guard let baseline = lab.draft.baseline else {
             throw Objection.unproven(
@@ -235,11 +217,9 @@ struct Settle: Phase {
         }
     }
 
-    /// Describes how the lab differs from its baseline, the state that a recovery must not change; nil if it matches.
+    /// Describes how the lab differs from its baseline; nil if it matches.
     ///
     /// An error that may go away is returned as a difference, so that the caller tries again.
-    ///
-    /// - Parameter mayCheckAgain: Whether the caller has a try left. If not, an error in reaching a machine is thrown.
     private func difference(from baseline: any Baseline, in lab: CaseContext, mayCheckAgain: () -> Bool)
         async throws -> String?
     {

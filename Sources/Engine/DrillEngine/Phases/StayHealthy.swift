@@ -15,8 +15,6 @@ package struct WatchCrashes: Phase {
 
     package let cause = Verdict.Cause.health
     /// Whether the services that a change has started are watched too; true only in `drillctl apply`.
-    ///
-    /// If true, services that kept crashing before the change are ignored.
     var watchesNew = false
     var scope = Scope.all
 
@@ -25,26 +23,22 @@ package struct WatchCrashes: Phase {
         self.scope = scope
     }
 
-    /// Watches the services for a while, and records which of them keep crashing or stay down.
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let system = lab.system.surveyed, let injected = record.injected else { return }
         let outcome = try await makeWatch(of: system, since: injected, in: lab, record).run()
         let namesCrashingBefore = record.crashes.restless
         let newlyCrashing = outcome.dying.filter { service in !namesCrashingBefore.contains(service.name) }
         let stillCrashing = outcome.dying.filter { service in namesCrashingBefore.contains(service.name) }
-        // The record keeps one text for each service: its name, and a description of its last crash.
         record.crashes.dying = newlyCrashing.map(\.withLastDeath)
         record.crashes.stillDying = stillCrashing.map(\.withLastDeath)
         record.crashes.down = outcome.down.map(\.withLastDeath)
         record.crashes.didWait = outcome.didWait
-        // This setting decides whether crashes from before the fault make the case unproven.
         record.crashes.mustBeginCalm = system.mustBeginCalm
         guard scope != .pods else { return }
         let statuses = await lab.statuses(of: outcome.last, since: injected, record)
         record.survey?.services?.after = statuses
     }
 
-    /// Creates a watch for the services that have crashed since `injected`, the time of the fault or the change.
     private func makeWatch(
         of system: any SurveyedSystem, since injected: Double, in lab: CaseContext, _ record: CaseRecord
     ) -> CrashWatch {
@@ -91,7 +85,6 @@ struct StayHealthy: Phase {
         }
     }
 
-    /// Fails the case unless the probes succeed within a short time.
     private func requireHealth(of lab: CaseContext) async throws {
         let began = lab.now
         let complaint = "the lab did not stay healthy"

@@ -5,7 +5,6 @@ package import Judges
 import Runbooks
 import Surveys
 
-/// The verdict's reason for an error before the fault.
 private let notHealthyAtStart = "the lab was not healthy at the start"
 
 /// Takes the first survey; the recovered lab is later compared with it.
@@ -16,10 +15,8 @@ struct FirstSurvey: Phase {
     let scenario: Scenario
     let plan: DrillPlan
 
-    /// Prepares the lab for the case, and records the first survey and the quiet runs that all cases share.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.rules = scenario.rules
-        // An error in the preparation makes the case unproven.
         try await provingNothing(cause, notHealthyAtStart) { try await scenario.arrange?() }
         guard let rules = scenario.rules, let system = lab.system.surveyed else { return }
         // If the shared quiet runs do not exist yet, they are made now, in a second sandbox beside the case's own.
@@ -36,12 +33,10 @@ struct FirstSurvey: Phase {
         }
     }
 
-    /// Returns a survey of the lab before the fault; an error makes the case unproven.
     private func firstSurvey(of system: any SurveyedSystem, in lab: CaseContext, withData: Bool) async throws
         -> LabSurvey
     {
-        // A sandbox that was started in advance may already have a survey with data. That survey is out of date if
-        // `scenario.arrange` has changed the lab since.
+        // An early survey is out of date if the scenario has changed the lab since.
         let hasAlteredLab = scenario.arrange != nil
         if let early = lab.draft.earlyReading, withData, !hasAlteredLab { return early.survey }
         return try await provingNothing(cause, notHealthyAtStart) {
@@ -49,7 +44,6 @@ struct FirstSurvey: Phase {
         }
     }
 
-    /// Records the file paths and the HTTP requests that appear in the section.
     private func addPathsAndRequestsOfSection(to survey: inout SurveyRecord) {
         var paths = Targets()
         for block in plan.section.steps.flatMap(\.blocks) { paths.addPaths(in: block.script, on: nil) }
@@ -73,15 +67,12 @@ package struct StartClients: Phase {
 
     package init() {}
 
-    /// Starts the clients, and meanwhile finds the services that run, and those that are already in a crash loop.
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let system = lab.system.surveyed
         async let reading = system?.services(since: lab.now - [Service].memory, in: lab.evidence.journal)
         let complaint = record.isDrill ? notHealthyAtStart : "the base's lab was not healthy at the start"
-        // If the clients cannot start, the case is unproven.
         try await provingNothing(cause, complaint) { try await lab.clients.begin() }
         guard let services = try await reading else { return }
-        // `restless` leaves out services that have crashed only once, or that have been stable since.
         record.crashes.restless = services.restless
         record.survey?.services = ServicesRecord(before: services.compactMap(\.status))
     }
@@ -92,47 +83,39 @@ struct Steady: Phase {
     let cause = Verdict.Cause.start
     let scenario: Scenario
 
-    /// Starts the clients, checks that the lab is healthy, and takes the case's backup.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // To save time, the probes run while the clients start, unless they may need the clients' writes.
         let runProbes = scenario.steady
         async let earlyProbes = mayProbeWhileClientsStart ? runProbes() : nil
         try await StartClients().run(in: lab, &record)
         let began = lab.now
-        // An error of the probes must make the case unproven. So it is stored here, and thrown below inside
-        // `provingNothing`, which turns any error into that verdict.
+        // An error of the probes is thrown only below, where it makes the case unproven.
         let earlyResult: Result<[String: String]?, any Error>
         do { earlyResult = .success(try await earlyProbes) } catch { earlyResult = .failure(error) }
         try await provingNothing(cause, notHealthyAtStart) {
             try await letClientsWrite(since: began, in: lab)
             let earlyOutput = try earlyResult.get()
-            // If the probes have not run early, they run now.
             let probeOutput = if let earlyOutput { earlyOutput } else { try await runProbes() }
             if let backup = scenario.backup { try await take(backup, in: lab, &record) }
             try lab.mark(.steady(.init(seen: probeOutput, seconds: lab.now)))
         }
     }
 
-    /// Whether the probes may run while the clients start, which saves time.
     private var mayProbeWhileClientsStart: Bool {
-        // Probes that are written in Swift may need the clients' writes. Probes from `profile.yml` do not.
-        // Only a scenario from `profile.yml` has `rules`.
+        // Probes that are written in Swift may need the clients' writes. Those of a manifest do not.
         let areProbesFromManifest = scenario.rules != nil
-        // A case can ask that the clients write for some time before anything else happens.
         let timeForClientsToWrite = scenario.history
         return areProbesFromManifest && timeForClientsToWrite == .zero
     }
 
-    /// Lets the clients write before the fault, for as long as the case asks in `scenario.history`.
     private func letClientsWrite(since began: Double, in lab: CaseContext) async throws {
         guard scenario.history > .zero else { return }
         lab.say("clients write for \(scenario.history.inWords) before anything happens")
         try await Task.sleep(for: scenario.history)
-        // Wait until each store has acknowledged a write. Without one, the drill could not notice a loss.
+        // Without an acknowledged write, the drill could not notice a loss.
         try await lab.clients.getThrough(since: began)
     }
 
-    /// Takes the backup, and then waits until each store has acknowledged a newer write.
     private func take(_ backup: Scenario.Backup, in lab: CaseContext, _ record: inout CaseRecord) async throws
     {
         lab.say("taking a backup while clients write")
@@ -141,7 +124,6 @@ struct Steady: Phase {
         do { try await backup.take() } catch let error as JobNeverRuns {
             throw Objection.failed(.backup, "\(error)")
         }
-        // Record the state of the lab's files after the backup.
         await lab.trace(\.afterBackup, &record)
         try await lab.clients.getThrough(since: lab.now)
     }

@@ -5,10 +5,8 @@ import Machines
 /// The last phase: stops the probes and the clients, and records how the case ended.
 struct WindUp: Phase {
     let cause = Verdict.Cause.check
-    /// The error that the body of the drill threw, if any.
     let error: (any Error)?
 
-    /// Records how the case has ended, and stops the probes and the clients.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.ending = ending(of: record, isRefused: lab.draft.refusal != nil)
         await lab.probing.stop(in: lab, &record)
@@ -16,14 +14,12 @@ struct WindUp: Phase {
         await readBackIfEndedEarly(in: lab, &record)
         await lab.clients.abandon()
         if record.mayQuoteBackup { try lab.clients.withholdOutput() }
-        // Record problems of the host that may have affected the case, such as a full disk or too little memory.
         await lab.host.complete(&record.host)
         for shortage in lab.system.sandbox.memoryShortages { record.draft.note("\(shortage).") }
-        // The case may have created new secrets. Read them, so that they are removed from the logs.
+        // The case may have created new secrets, which the logs must hide.
         lab.learnSecrets()
     }
 
-    /// Tries to read the writes back after a case has ended early, to see whether any are lost.
     private func readBackIfEndedEarly(in lab: CaseContext, _ record: inout CaseRecord) async {
         let hasFailedAfterFault = record.confirmed != nil && error != nil
         let hasBegunChange = record.injected != nil
@@ -33,9 +29,6 @@ struct WindUp: Phase {
         if await lab.clients.readBackBrokenLab() { try? ReadBack.recordReading(.broken, in: lab, &record) }
     }
 
-    /// Adds the likely causes of a failure to the verdict as advice.
-    ///
-    /// Nothing is added if the lab's output may contain data from a production backup.
     private func addLikelyCauses(in lab: CaseContext, _ record: inout CaseRecord) async {
         guard let ending = record.ending, ending.result == .failed, let confirmedAt = record.confirmed,
             !record.mayQuoteBackup, let system = lab.system.surveyed
@@ -46,9 +39,6 @@ struct WindUp: Phase {
     }
 
     /// Returns the reason to record for a case that ended early; nil if no reason needs to be recorded.
-    ///
-    /// - Parameter isRefused: Whether the case was not allowed to begin, for example because its sandbox is not
-    ///   isolated.
     private func ending(of record: CaseRecord, isRefused: Bool) -> Objection? {
         guard let error else { return record.ending }
         // When the user interrupts a run, all sandboxes are closed. Any error at that time counts as a cancellation.

@@ -2,7 +2,6 @@ import Evidence
 
 /// Tracks the cases of this process for the progress display: the running ones, and the results of finished ones.
 struct CaseBoard {
-    /// A running case, as the progress display shows it.
     struct RunningCase {
         let title: String
         /// How long the case has run, such as `42 s`.
@@ -24,7 +23,6 @@ struct CaseBoard {
 
     var isEmpty: Bool { rows.isEmpty }
 
-    /// Adds a case that waits for its turn, and returns its id.
     mutating func add(_ title: String) -> Int {
         lastID += 1
         rows.append(Row(id: lastID, title: title))
@@ -64,7 +62,6 @@ struct CaseBoard {
         return parts.joined(separator: "; ")
     }
 
-    /// Returns the cases that have started and have not ended yet.
     func running(at now: ContinuousClock.Instant) -> [RunningCase] {
         rows.compactMap { row in
             guard let phase = row.phase else { return nil }

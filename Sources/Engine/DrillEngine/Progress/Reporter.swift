@@ -44,16 +44,13 @@ package final class Reporter: Sendable {
         /// The work in progress before the first case begins, in words; it is printed after a long silence.
         var preparation: String?
         var lastPrintedAt = ContinuousClock.now
-        /// The number of "still running" reminders printed so far; it selects the next pause from `briefSilences`.
         var reminders = 0
         var ticker: (any DispatchSourceTimer)?
 
         var isAtTerminal: Bool { screen.size() != nil }
 
-        /// Whether each progress message of a case gets a new line, which stays on the screen.
         var printsEveryMessage: Bool { level == .verbose || (level == .normal && !isAtTerminal) }
 
-        /// The time without output after which the reporter prints a reminder that the run is still going on.
         var allowedSilence: Duration {
             guard level == .brief else { return Reporter.longestSilence }
             let pauses = Reporter.briefSilences
@@ -84,7 +81,6 @@ package final class Reporter: Sendable {
         }
     }
 
-    /// The level of detail that the user has chosen.
     package var level: Level { state.withLock(\.level) }
 
     /// Prints an error or an instruction, even if the user has chosen the level `quiet`.
@@ -156,11 +152,7 @@ package final class Reporter: Sendable {
     /// Prints the result of the current task's case, together with the counts of all results so far.
     package func endCase(as result: Verdict.Result) { end(Self.currentCase, as: result) }
 
-    /// Removes a case from the progress display, and prints its result.
-    ///
-    /// - Parameters:
-    ///   - id: The case; nil if it was never shown, and then nothing happens.
-    ///   - result: The result to count and print; nil if the case has ended without one.
+    /// Removes a case from the progress display, and prints its result if it has one.
     private func end(_ id: Int?, as result: Verdict.Result?) {
         guard let id else { return }
         state.withLock { state in
@@ -176,9 +168,6 @@ package final class Reporter: Sendable {
     }
 
     /// Refreshes the progress display; a timer calls this once a second.
-    ///
-    /// At a terminal, this updates the running time of each case. Without a terminal, or before the first case, it
-    /// prints the current activity after a long silence.
     func tick(at now: ContinuousClock.Instant) {
         state.withLock { state in
             guard state.level != .quiet else { return }
@@ -192,7 +181,6 @@ package final class Reporter: Sendable {
         }
     }
 
-    /// Prints what the cases are doing or, if there are no cases, what is being prepared for them.
     private static func printReminder(in state: inout State, at now: ContinuousClock.Instant) {
         if !state.board.isEmpty {
             state.reminders += 1
@@ -202,9 +190,6 @@ package final class Reporter: Sendable {
         }
     }
 
-    /// Returns the lines that say after a long silence what each running case is doing.
-    ///
-    /// At the level `brief`, only the first running case gets a line.
     private static func reminderLines(of state: State, at now: ContinuousClock.Instant) -> [String] {
         let running = state.board.running(at: now)
         guard !running.isEmpty else { return ["\(state.program): waiting for a slot; \(state.board.tally)"] }
@@ -222,10 +207,8 @@ package final class Reporter: Sendable {
         state.screen.show(lines, live: liveLines(of: state))
     }
 
-    /// Redraws the status of the running cases at a terminal, and prints no new line.
     private static func redrawRunningCases(in state: inout State) { show([], in: &state) }
 
-    /// Returns the status for a terminal: one line for each running case, and a last line with the counts of the results.
     private static func liveLines(of state: State) -> [String] {
         guard let columns = state.screen.size()?.columns else { return [] }
         guard state.level != .quiet, !state.board.isEmpty else { return [] }
@@ -238,7 +221,6 @@ package final class Reporter: Sendable {
         return lines + [state.screen.painted(state.board.tally, Style.dim)]
     }
 
-    /// Formats a running case as three columns: its title, its running time, and as much of its latest message as fits.
     private static func liveLine(
         of one: CaseBoard.RunningCase, titleWidth: Int, lineWidth: Int, on screen: Screen
     )

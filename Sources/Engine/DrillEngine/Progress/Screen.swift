@@ -17,7 +17,6 @@ struct Screen {
     private static let turnWrappingOff = "\u{1B}[?7l"
     private static let turnWrappingOn = "\u{1B}[?7h"
 
-    /// Returns the terminal codes that move the cursor up by `count` lines and erase everything below it.
     private static func erase(lastLines count: Int) -> String { "\r\u{1B}[\(count)A\u{1B}[J" }
 
     /// Prints `lines`, which stay on the screen, and below them the status lines `live`, which the next call erases.
@@ -62,7 +61,7 @@ extension Screen {
         return descriptor < 0 ? nil : FileHandle(fileDescriptor: descriptor)
     }
 
-    /// Asks the system for the size of a terminal window; nil if the size is unknown.
+    /// Nil if the size is unknown.
     private static func size(ofTerminal handle: FileHandle) -> (columns: Int, rows: Int)? {
         var size = winsize()
         guard ioctl(handle.fileDescriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }

@@ -18,9 +18,6 @@ package struct BaseStudy: Sendable {
     private let jobs: any ScheduledJobs
     private let say: @Sendable (String) -> Void
 
-    /// Prepares the study of the base's lab in `fixture`; nothing is measured yet.
-    ///
-    /// - Parameter mayReboot: Whether the quiet runs may include a reboot of the machines.
     package init(of fixture: DrillFixture, jobs: any ScheduledJobs, mayReboot: Bool, label: CaseLabel) {
         let profile = fixture.environment.profile
         self.jobs = jobs
@@ -38,10 +35,8 @@ package struct BaseStudy: Sendable {
         // If the quiet runs are not cached, they need a sandbox. To save time, measure the rest there too.
         if known.quietRuns == nil { try await tryMeasuringAll(&known, in: place) }
 
-        // Each measurement that is still missing now gets a sandbox of its own.
         let plainRuns =
             if let runs = known.quietRuns { runs } else { try await quietRuns.plain(in: place, say: say) }
-        // `ofBase` turns an error into `.failure`, so that the change can still be checked without the answers.
         let answers = try await Result.ofBase {
             if let knownAnswers = known.answers { return knownAnswers }
             return try await quietRuns.specification(in: place, say: say)
@@ -65,22 +60,18 @@ package struct BaseStudy: Sendable {
         }
     }
 
-    /// Whether the whole run is being stopped, so that an error says nothing about the base.
     private var isInterrupted: Bool { Task.isCancelled || OpenSandboxes.areClosing }
 
-    /// Measures how the lab behaves without the change, and stores the results in `known` and in the cache.
-    ///
-    /// It measures which data changes by itself, how the lab answers requests such as those for web pages, and which
-    /// data the scheduled jobs back up.
+    /// Stores each result in `known` and in the cache.
     private func measure(_ known: inout Measurements, in baseLab: ScratchSandbox) async throws {
         let system = baseLab.system
 
-        // 1. Make a quiet run without a reboot. `keep` stores a result in the cache.
+        // 1. Make a quiet run without a reboot.
         var quietRunner = try await QuietSandbox(baseLab, of: lab, plan: quietRuns.plainPlan)
         let planWithoutReboot = quietRuns.plainPlan.stages[0]
         let firstRun = try await quietRuns.keep(quietRunner.complete(planWithoutReboot))
 
-        // 2. Send the requests that a client would send, and record the answers in a `Specification`.
+        // 2. Send the requests that a client would send, and record the answers.
         var answers = try await Specification(of: system, surveyedAs: quietRunner.first)
         answers.leavesNoTrace = try await isUnchanged(baseLab, since: firstRun, madeBy: quietRunner)
 
@@ -101,17 +92,12 @@ package struct BaseStudy: Sendable {
         }
     }
 
-    /// Surveys `baseLab` again, and returns whether it is unchanged since the end of `quietRun`.
-    ///
-    /// - Parameter quietRunner: Has made `quietRun` in `baseLab`, and still has the surveys of that run.
     private func isUnchanged(
         _ baseLab: ScratchSandbox, since quietRun: QuietRun, madeBy quietRunner: QuietSandbox
     ) async throws -> Bool {
         let surveyAtStartOfRun = quietRunner.first
         let surveyAtEndOfRun = quietRunner.running
-        // Every later survey is given the lab's first survey, so that it reads the same things.
         let newSurvey = try await baseLab.survey(after: surveyAtStartOfRun)
-        // Ignore the data that has changed by itself during the quiet run (its `churn`).
         let comparison = SurveyComparison(from: surveyAtEndOfRun, to: newSurvey, churn: quietRun.churn)
         return !comparison.hasFindings
     }
@@ -127,12 +113,8 @@ package struct BaseStudy: Sendable {
         }
     }
 
-    /// Returns two quiet runs of one sandbox as a list, or nil if the second run is misleading and must be repeated.
-    ///
-    /// - Parameters:
-    ///   - firstRun: The run without a reboot.
-    ///   - bootRun: The second run, which reboots the machines; nil if there was none. If it is good, it is cached.
-    ///   - wasDataChangedBetweenRuns: Whether the caller has changed data, for example by requesting a web page.
+    /// Returns the quiet runs of one sandbox, and caches a good `bootRun`; nil if that run is misleading and must be
+    /// repeated.
     private func acceptedRuns(_ firstRun: QuietRun, _ bootRun: QuietRun?, wasDataChangedBetweenRuns: Bool)
         async throws -> [QuietRun]?
     {
@@ -146,9 +128,7 @@ package struct BaseStudy: Sendable {
         return try await [firstRun, quietRuns.keep(bootRun)]
     }
 
-    /// Returns the data that the base's scheduled jobs save, or the reason why it could not be measured.
-    ///
-    /// The jobs only run if `known` is nil. An error is only thrown if the run is interrupted.
+    /// Runs the jobs if `known` is nil; an error is only thrown if the run is interrupted.
     private func savedData(_ known: SavedData?, in place: QuietRuns.Place) async throws -> Result<
         SavedData, Objection
     > {

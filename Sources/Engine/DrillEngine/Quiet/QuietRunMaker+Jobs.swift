@@ -52,7 +52,6 @@ extension QuietRunMaker {
         }
     }
 
-    /// Returns the cache key for the result of the jobs.
     private func key(of jobs: any ScheduledJobs) throws -> CacheKey {
         var key = try key(of: .plain(restarts: false))
         key.add("jobs", string: jobs.program)

@@ -9,15 +9,10 @@ import Surveys
 struct QuietRunMaker: QuietRunSource {
     let fixture: DrillFixture
     let profile: any Profile
-    /// The case's name in progress messages.
     let title: String
-    /// The case for which the quiet runs are made; it defines how they back up the lab's data.
-    ///
-    /// If this is nil, the quiet runs skip that backup.
+    /// The case that defines how the quiet runs back up the lab's data; if nil, they skip that backup.
     var drillCase: DrillCase?
-    /// The simple HTTP GET requests of the case's section, which a quiet run repeats.
-    ///
-    /// Each request has the form of a `Section` with just that one command.
+    /// The simple HTTP GET requests of the case's section, each as a `Section` with just that one command.
     var requests: [Section] = []
     /// The scheduled jobs that a quiet run starts; set only in `drillctl apply`.
     var jobs: (any ScheduledJobs)?
@@ -30,7 +25,7 @@ struct QuietRunMaker: QuietRunSource {
         return wantsTestData && !isApplyCommand
     }
 
-    /// Returns the cache key of a quiet run, which has every input that can affect the run's result.
+    /// The key has every input that can affect the run's result.
     func key(of plan: QuietRun.Plan) throws -> CacheKey {
         var key = CacheKey()
         try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
@@ -56,7 +51,6 @@ struct QuietRunMaker: QuietRunSource {
         }
     }
 
-    /// Restores a new sandbox from the case's checkpoint; `place` says how it gets room on the host.
     func restore(in place: QuietRuns.Place) async throws -> Sandbox {
         let builder = fixture.builder
         let checkpoint = fixture.checkpoint
@@ -71,14 +65,12 @@ struct QuietRunMaker: QuietRunSource {
 }
 
 extension DrillFixture {
-    /// Returns the object that makes and caches one case's quiet runs; nil if the profile does not support surveys.
+    /// Returns nil if the profile does not support surveys.
     package func quietRuns(of plan: DrillPlan) -> QuietRuns? {
         let profile = environment.profile
         guard let schema = profile.abilities.schema else { return nil }
         let name = plan.declaredName
         let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
-        // A quiet run repeats the simple HTTP GET requests of the runbook section. `alone` is such a request as a
-        // command that can run without the other steps. For any other kind of request, it is nil.
         let repeatableRequests = plan.section.requests.compactMap(\.alone)
         let lab = QuietRunMaker(
             fixture: self, profile: profile, title: plan.title, drillCase: drillCase,

@@ -87,7 +87,6 @@ package struct QuietRuns: Sendable {
             }
             let planToRun = need.goal
             say("quiet run of \(planToRun.words), to see what changes without a fault")
-            // The new run reports several results, for example after 0 s, 10 s and 30 s. The closure gets each one.
             try await make(planToRun, in: place) { run in
                 currentNeed = add(run, for: need, to: &record)
                 let isAboutSameSurvey = currentNeed?.reading == need.reading
@@ -97,16 +96,14 @@ package struct QuietRuns: Sendable {
         }
     }
 
-    /// Adds a quiet run to the record, and returns which run is needed next; nil if none is.
     private func add(_ run: QuietRun, for need: QuietRunNeed, to record: inout CaseRecord) -> QuietRunNeed? {
         record.survey?.readings[need.reading].quietRuns.append(run)
         return QuietRunNeed(of: record)
     }
 
-    /// Reads from the cache the plain quiet runs, which are the same for all cases; nil if any of them is missing.
+    /// Nil if any of the runs is missing from the cache.
     func cachedPlainRuns() async -> [QuietRun]? {
         var runs: [QuietRun] = []
-        // There is one run without a reboot. If the case may reboot, there is a second run with a reboot.
         for plan in plainPlan.stages {
             guard let run = await cached(plan) else { return nil }
             runs.append(run)
@@ -137,8 +134,7 @@ package struct QuietRuns: Sendable {
 
     /// Makes a quiet run in a new sandbox, and passes the result of each stage to `goesOn`.
     ///
-    /// For example, a run of 30 s has stages that end after 0 s, 10 s and 30 s. The run stops when `goesOn` returns
-    /// false, or after a stage that had an error. Each stage without an error is cached.
+    /// The run stops when `goesOn` returns false, or after a stage that had an error.
     private func make(_ plan: QuietRun.Plan, in place: Place, goesOn: (QuietRun) -> Bool) async throws {
         var remainingStages = plan.stages[...]
         do {
@@ -149,15 +145,13 @@ package struct QuietRuns: Sendable {
                 return goesOn(run) && !hadError
             }
         } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
-            // Report the error as the result of the stage that was running. Errors from an interruption, such as
-            // Ctrl-C, are not caught here.
+            // The error becomes the result of the stage that was running.
             _ = goesOn(QuietRun(remainingStages.first ?? plan, endedBy: error))
         }
     }
 }
 
 extension QuietRun {
-    /// Creates the record of a quiet run that has no result, because it ended with an error.
     init(_ plan: Plan, endedBy error: any Error) {
         self.init(plan, failure: "\(error)")
         failedAtBoot = (error as? FailedBoot)?.names

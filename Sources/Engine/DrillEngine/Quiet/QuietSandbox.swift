@@ -16,14 +16,12 @@ struct QuietSandbox {
     /// The latest survey that was taken before the machines were restarted.
     private(set) var running: LabSurvey
     private var lastBoot = ContinuousClock.now
-    /// How many stages are complete.
     private var completedStages = 0
     private var hasFailedRequest = false
 
     private var system: any SurveyedSystem { lab.system }
     private var slowdown: Int { system.sandbox.provider.slowdown }
 
-    /// Takes the first survey of a newly restored lab, and looks up the case's backup if the plan takes one.
     init(_ lab: ScratchSandbox, of source: QuietRunMaker, plan: QuietRun.Plan) async throws {
         self.lab = lab
         self.source = source
@@ -37,8 +35,7 @@ struct QuietSandbox {
     /// Runs the next stage of the plan, and returns what has changed by itself since the first survey.
     mutating func complete(_ stage: QuietRun.Plan) async throws -> QuietRun {
         Reporter.shared.quote("quiet run: \(stage.words)", of: source.title)
-        // A stage ends with a survey, `stage.seconds` after the last boot. A quiet run reboots at most one time: in the
-        // stage that surveys the lab 0 s after that reboot.
+        // A quiet run reboots at most once: in the stage that surveys the lab 0 s after that reboot.
         let mustRebootNow = stage.restarts && stage.seconds == 0
         if mustRebootNow {
             _ = try await system.restart()
@@ -53,10 +50,7 @@ struct QuietSandbox {
         return try await result(of: stage)
     }
 
-    /// Repeats the harmless actions of a case: its probes, its backups, and the GET requests in its runbook section.
-    ///
-    /// These actions can change data too. For example, a probe may log in. A quiet run calls this before each of its
-    /// surveys, except the one at its start.
+    /// Repeats the harmless actions of a case, because they can change data too; for example, a probe may log in.
     private mutating func useLabLikeACase() async throws {
         _ = try await system.becomesHealthy(within: .seconds(120) * slowdown)
         let earlierCalls = completedStages
@@ -65,14 +59,12 @@ struct QuietSandbox {
         if earlierCalls == 0, plan.repeatsRequests { hasFailedRequest = try await !repeatRequests() }
     }
 
-    /// Runs the lab's scheduled jobs; `source.jobs` is set only in `drillctl apply`.
     private func runScheduledJobs() async throws {
         _ = try await source.jobs?.run(
             in: system.sandbox, surveyedAs: first, changed: [:], except: [], afterEach: nil
         ) { _ in }
     }
 
-    /// Surveys the lab at the end of a stage, and returns what has changed by itself since the first survey.
     private mutating func result(of stage: QuietRun.Plan) async throws -> QuietRun {
         var run: QuietRun
         if stage.restarts {
@@ -82,7 +74,6 @@ struct QuietSandbox {
             run = QuietRun(stage, churn: Churn(from: first, to: running))
         }
         run.lacksRequest = hasFailedRequest
-        // The full surveys are needed only when the case is being saved as test data for this tool's own tests.
         run.surveys = source.isRecorded ? [first, running] + (run.surveys ?? []) : nil
         return run
     }

@@ -36,11 +36,8 @@ package struct Specification: Codable, Sendable {
         answers.leaveOut(other.answers.varying)
     }
 
-    /// Asks all questions again, and drops each answer that differs from the earlier one.
     mutating func confirm(in system: any SurveyedSystem) async throws {
         let round = try await system.answers(untilLike: self)
-        // A request may have timed out only because the host was busy. The cache must not keep such a result, so mark
-        // it with `mayBeChance`.
         if answers.differsByTimeout(from: round) || answers.hasTimeout { mayBeChance = true }
         answers.confirm(by: round)
     }
@@ -49,10 +46,7 @@ package struct Specification: Codable, Sendable {
 extension QuietRuns {
     private static let kindOfAnswers = "answers"
 
-    /// Returns typical requests of clients, such as for a web page, with the answers that the healthy lab gives.
-    ///
-    /// If the cache does not have them, the requests are sent to a new sandbox. `place` says how that sandbox gets room
-    /// on the host.
+    /// Returns the specification from the cache, or else from a new sandbox.
     package func specification(in place: Place, say: @Sendable (String) -> Void) async throws -> Specification
     {
         if let cached = await cachedSpecification() { return cached }
@@ -77,29 +71,23 @@ extension QuietRuns {
         return data.flatMap { try? JSONDecoder().decode(Specification.self, from: $0) }
     }
 
-    /// Caches the questions and their answers, unless a question may have timed out because the host was busy.
     func keep(_ specification: Specification) async {
         guard !specification.mayBeChance else { return }
         try? await cache.store(
             JSONEncoder().encode(specification), kind: Self.kindOfAnswers, key: keyOfAnswers())
     }
 
-    /// Returns the cache key for the answers.
     private func keyOfAnswers() throws -> CacheKey {
         var key = try lab.key(of: plainPlan)
         for (name, source) in QuestionRequest.modules { key.add("question \(name)", string: source) }
         return key
     }
 
-    /// Sends typical requests of clients to a lab, and surveys the lab before and after that.
-    ///
-    /// The returned `specification` has the requests and the lab's answers.
     private func ask(_ scratch: ScratchSandbox) async throws -> (
         specification: Specification, before: LabSurvey, after: LabSurvey
     ) {
         let system = scratch.system
         let before = try await scratch.survey()
-        // This initializer chooses the requests and sends them.
         var specification = try await Specification(of: system, surveyedAs: before)
         let after = try await scratch.survey(after: before)
         // Send the requests again after a reboot, to drop answers that change at each boot, such as a new certificate.

@@ -43,7 +43,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     package var limitsContainers = false
     /// Whether the case restores real backups from production; if so, nothing may leave its sandbox.
     package var readsRealBackups = false
-    /// The manifest's settings for the bad-night variants of this case; nil without a manifest.
+    /// Nil without a manifest.
     package var night: NightTerms?
     /// Whether the mark `once` on a step is enough to keep the step from being repeated.
     ///
@@ -54,7 +54,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     package var mayDiffer: [String] = []
     /// The reason why this case does not restart the machines after the recovery; nil if it restarts them.
     package var skipRestart: String?
-    /// The bad-night variant that this case runs; nil for an ordinary case.
+    /// Nil for an ordinary case.
     package private(set) var variant: NightVariant?
 
     /// Describes a case; see the properties.
@@ -76,7 +76,6 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// This case without its bad-night variant, as the profile declares it.
     package var plain: DrillCase { with(nil) }
 
-    /// Returns this case as the bad-night variant `other`, or without any variant if `other` is nil.
     package func with(_ other: NightVariant?) -> DrillCase {
         let nameWithoutVariant = variant?.plainCase ?? name
         var copy = self

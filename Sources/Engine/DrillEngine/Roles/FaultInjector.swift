@@ -60,7 +60,6 @@ private struct SwitchedOffFault: FaultInjector {
     var vantage: String { fault.vantage }
 
     func prepare() async throws { try await fault.prepare() }
-    /// Does nothing, because this fault is switched off.
     func inject() {}
     func confirm() async throws -> String { try await fault.confirm() }
 }

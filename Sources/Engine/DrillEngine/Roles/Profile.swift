@@ -16,7 +16,7 @@ public protocol Profile: Sendable {
     var defaultProvider: String { get }
     /// Its drills, in the order in which they are listed.
     var drills: [DrillDefinition] { get }
-    /// The profile's fidelity gates, which are checks that the healthy lab is still like production.
+    /// Its fidelity gates.
     var gates: [FidelityGate] { get }
     /// The file of its runbook.
     var runbookPath: String { get }
@@ -40,7 +40,7 @@ public protocol Profile: Sendable {
 }
 
 extension Profile {
-    /// By default, a profile has no checks that its lab is like production (fidelity gates).
+    /// By default, a profile has no fidelity gates.
     public var gates: [FidelityGate] { [] }
 
     /// By default, the files in the profile's folder.

@@ -27,7 +27,6 @@ extension FaultInjector {
 
 /// The fault is still there after the recovery.
 package struct FaultRemains: Error, CustomStringConvertible {
-    /// The words with which the error's message begins.
     static let words = "the fault is still there"
 
     /// The observation that shows the fault.
@@ -37,11 +36,6 @@ package struct FaultRemains: Error, CustomStringConvertible {
     /// The damaged folder, if the fault affects only one folder; otherwise nil.
     let folder: (machine: String, path: String)?
 
-    /// Creates the error from the observation that shows the fault.
-    ///
-    /// - Parameters:
-    ///   - next: Advice for the user, in case that observation is misleading.
-    ///   - folder: The damaged folder, if the fault affects only one folder.
     package init(_ sign: String, next: String? = nil, folder: (machine: String, path: String)? = nil) {
         self.sign = sign
         self.next = next

@@ -13,8 +13,6 @@ public struct Stores: Sendable {
     /// How long a store may take to acknowledge a write after it has recovered.
     public var timeout: Duration
     /// The stores of the built-in profile `lab`, which describes them here and not in ``clients``.
-    ///
-    /// `credentials` is the path of the file with the secrets of all these stores.
     package var builtIn: (stores: [StorePlan], credentials: String) = ([], "")
     /// The stores whose clients write only rarely, such as a Git repository.
     ///

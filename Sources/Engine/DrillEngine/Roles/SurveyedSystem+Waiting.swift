@@ -15,7 +15,6 @@ extension SurveyedSystem {
         let slowdown = sandbox.provider.slowdown
         let endOfRetries = ContinuousClock.now + .seconds(15) * slowdown
         let timeoutForStuckSurvey = Duration.seconds(300) * slowdown
-        // `eventually` tries again after nil and after any error but `Hopeless`.
         return try await eventually("the lab is surveyed", within: timeoutForStuckSurvey, every: .seconds(1))
         {
             do {

@@ -61,8 +61,6 @@ public enum CaseSelection {
 
     /// Returns the selected cases and fidelity gates; all of them if `names` and `texts` are both empty.
     ///
-    /// A fidelity gate is a check that the healthy lab is like production.
-    ///
     /// - Parameters:
     ///   - names: The names of drills and of fidelity gates, in any letter case.
     ///   - texts: The names of cases, or parts of such names.
@@ -79,9 +77,6 @@ public enum CaseSelection {
         return (selectedCases, selectedGates)
     }
 
-    /// Returns the profile's fidelity gates that have one of these names, in any letter case.
-    ///
-    /// A fidelity gate is a check that the healthy lab is like production.
     private static func gates(of profile: any Profile, named names: [String]) -> [FidelityGate] {
         let wantedNames = names.map { $0.lowercased() }
         return profile.gates.filter { gate in wantedNames.contains(gate.name.lowercased()) }
@@ -89,8 +84,7 @@ public enum CaseSelection {
 
     /// Returns the names of the drills that have the cases in `text`, a list such as `pod deleted; node lost`.
     ///
-    /// An empty `text` selects everything that the profile can run. The result then names all drills, and also all
-    /// checks that the healthy lab is like production (``FidelityGate``).
+    /// For an empty `text`, the result names all drills and all fidelity gates.
     ///
     /// - Throws: `DrillError` for a case that no drill has.
     public static func drills(of profile: any Profile, having text: String) throws -> [String] {
@@ -98,7 +92,6 @@ public enum CaseSelection {
         return chosen.names
     }
 
-    /// Finds a drill by its name in any letter case, or throws an error that suggests a similar name.
     static func drill(named name: String, of profile: some Profile) throws -> DrillDefinition {
         guard let drill = profile.drills.first(where: { $0.name.lowercased() == name.lowercased() }) else {
             let names = profile.drills.map(\.name) + profile.gates.map(\.name)
@@ -130,7 +123,6 @@ extension DrillEnvironment {
             drill: one.drill, case: one.name, missingCapabilities: missing, command: commandToRunInVMs(one))
     }
 
-    /// Returns the shell command with which the user can run a case with the QEMU provider.
     private func commandToRunInVMs(_ one: DrillCase) -> String {
         let quoted = one.name.replacing("'", with: #"'\''"#)
         let isVariant = one.variant != nil

@@ -22,7 +22,6 @@ extension Checkout {
         return digests
     }
 
-    /// Computes the digests of a profile's own files, which are either in a user's repository or built in.
     private func digestsOfFiles(of profile: any Profile, materials: ProfileMaterials, git: Git) throws
         -> Digests
     {
@@ -33,16 +32,14 @@ extension Checkout {
         return try ProfileMaterials.digests(ofProfile: materials.folder, in: path, stored: contentsInGit)
     }
 
-    /// Computes the digest of the files that the runbook's steps may call; nil if there are none, or no readable runbook.
+    /// Nil if the runbook's steps call no files, or if the runbook cannot be read.
     private func digestOfFilesThatRunbookCalls(in profile: any Profile) throws -> String? {
         guard let runbook = try? profile.runbook() else { return nil }
         // Every section has the same list of files, so the first section is enough.
         return try runbook.sections.first?.context.digestOfFiles()
     }
 
-    /// Returns the rules that say which files belong to a profile.
     private func materials(of profile: any Profile) -> ProfileMaterials {
-        // `tree` is set only for a profile in a user's own repository, and not for a built-in profile.
         if let folder = profile.profileFiles.tree?.folder {
             return ProfileMaterials(named: profile.name, coversRepository: folder == path)
         }
@@ -69,7 +66,6 @@ extension Checkout {
         return try materials.digests(of: regularFiles, links: links, in: path, stored: contentsInGit)
     }
 
-    /// Returns the target of each of these files that is a symbolic link, by the link's path in this checkout.
     private func targetsOfSymbolicLinks(among files: [String]) -> [String: String] {
         var targets: [String: String] = [:]
         for file in files {
@@ -79,8 +75,6 @@ extension Checkout {
     }
 
     /// Returns the digest of each clone by its name; nil if there are no clones.
-    ///
-    /// A clone is another repository of the user that is copied into the lab.
     private func digestsOfClones(of profile: any Profile) -> [String: String]? {
         let clones = profile.profileFiles.clones.map { clone in (clone.seed.name, clone.content) }
         return clones.isEmpty ? nil : Dictionary(uniqueKeysWithValues: clones)

@@ -125,16 +125,11 @@ public actor CurrentRun {
             return draft
         }
         draft.add(try await parity(of: fixture, with: inspection, in: run))
-        // The baseline records things on the lab's machines, such as a database's settings, to compare them after the
-        // recovery. A profile may define no machines, so that its sandbox has only the operator's side.
+        // A profile may define no machines, and then has no baseline.
         if !sandbox.machines.isEmpty { try await addBaseline(of: system, to: &draft) }
         return draft
     }
 
-    /// Adds to a draft the lab's ``Baseline``, which is the state that a recovery must not change.
-    ///
-    /// If the baseline cannot be read, the case may not begin, and is unproven. If `draft.refusal` already has a reason
-    /// why the case may not begin, that reason is kept.
     private func addBaseline(of system: any SystemUnderTest, to draft: inout VerdictDraft) async throws {
         do {
             draft.baseline = try await sharedBaseline(readFrom: system)
@@ -153,9 +148,7 @@ public actor CurrentRun {
     private func checkIsolation(with inspection: Inspection, in run: EvidenceRun) async throws -> (any Error)?
     {
         do {
-            // This throws if the run's first isolation check has failed.
             try Self.mayGoOn(run.record)
-            // The results of the run's first check are saved as evidence.
             try await inspection.proveIsolation { checks in try Self.keep(checks, in: run) }
             return nil
         } catch {
@@ -172,15 +165,12 @@ public actor CurrentRun {
     private static func stillExpectsVersions(_ record: RunRecord) -> Bool {
         let softwareVersions = record.observed
         guard softwareVersions.isEmpty else { return false }
-        // If the run's first isolation check has failed, the sandboxes may be able to reach production. `mayGoOn` then
-        // throws, and stops each later case before it reads the versions.
+        // After a failed first isolation check, each later case stops before it reads the versions.
         let laterCasesMayRun = (try? mayGoOn(record)) != nil
         return laterCasesMayRun
     }
 
-    /// Compares the lab's software versions with the expected versions in `parity.yml`.
-    ///
-    /// Only the first call of a run compares them and records the result. Later calls return the same result.
+    /// Only the first call of a run compares the versions with `parity.yml`; later calls return the same result.
     private func parity(of fixture: DrillFixture, with inspection: Inspection, in run: EvidenceRun)
         async throws -> Inspection.Parity
     {
@@ -197,10 +187,7 @@ public actor CurrentRun {
         }
     }
 
-    /// Returns the ``Baseline`` that all cases share: the state of the lab that a recovery must not change.
-    ///
-    /// The first case that asks reads it from `system`. If that fails, each waiting case tries again with its own
-    /// sandbox, for up to 4 minutes.
+    /// The first case that asks reads the baseline; if that fails, each waiting case tries with its own sandbox.
     private func sharedBaseline(readFrom system: any SystemUnderTest) async throws -> any Baseline {
         try await eventually("the lab's state is recorded", within: .seconds(240), every: .seconds(1)) {
             [baseline] in
@@ -210,30 +197,23 @@ public actor CurrentRun {
 }
 
 extension DrillFixture {
-    /// Starts a new sandbox from the checkpoint for a case.
     fileprivate func restoreSandbox(for label: CaseLabel) async throws -> Sandbox {
-        // A sandbox that has only the operator's side needs little CPU. `.visit` reserves less CPU than `.drill`.
+        // A sandbox that has only the operator's side needs little CPU.
         let use: SandboxUse = builder.plan.machines.isEmpty ? .visit : .drill
         return try await builder.restore(checkpoint, purpose: "\(label.drill): \(label.name)", use: use)
     }
 }
 
 extension VerdictDraft {
-    /// Adds the observed software versions; the case is unproven if they differ from `parity.yml`.
+    /// The case is unproven if the versions differ from `parity.yml`, because it would say nothing about production.
     fileprivate mutating func add(_ parity: Inspection.Parity) {
         verdict.sandbox.observed = parity.versions
         verdict.sandbox.substitutions = parity.substitutions
-        // `drift` describes the versions that differ from `parity.yml`. If there are any, the case may not begin,
-        // because its result would say nothing about production.
         refusal = parity.drift.map(DrillEnding.unproven)
         hasDrift = parity.drift != nil
     }
 
-    /// Adds to this unfinished verdict what is known about the case's spare sandbox.
-    ///
-    /// To save time, `drillctl watch` starts a spare sandbox before a case needs it. `drillctl run` never does.
     fileprivate mutating func addDetails(of spare: SpareSandbox.Taken, profile: any Profile) {
-        // The spare may have been surveyed while it waited. The case can then reuse that survey.
         if let reading = spare.reading, reading.isValid(for: profile) { earlyReading = reading }
         if spare.age > .seconds(60) {
             verdict.note(

@@ -9,9 +9,7 @@ package import Machines
 package struct DownloadRecord: Codable, Sendable, Equatable {
     /// A summary of all requests that went to the same host and port, and had the same outcome.
     package struct Entry: Codable, Sendable, Equatable {
-        /// The name or address that was asked for.
         package let host: String
-        /// The port that was asked for.
         package let port: Int
         /// How the requests ended: `fetched`, `failed` or `refused`.
         package let outcome: String
@@ -22,7 +20,6 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
         /// The number of bytes that the sandbox received from ``host``, including headers.
         package var bytes = 0
 
-        /// Makes an entry that has no requests yet.
         package init(host: String, port: Int, outcome: String, rule: String?) {
             self.host = host
             self.port = port
@@ -30,7 +27,6 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
             self.rule = rule
         }
 
-        /// Whether two entries differ only in their counts, so that they can be merged.
         fileprivate func canMerge(with other: Entry) -> Bool {
             host == other.host && port == other.port && outcome == other.outcome
                 && (rule ?? "") == (other.rule ?? "")
@@ -43,7 +39,6 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
     /// The entries, in the order of their first requests.
     package let entries: [Entry]
 
-    /// Makes a record of these entries.
     package init(entries: [Entry]) { self.entries = entries }
 
     /// Adds these entries to the record in the sandbox's secret store.
@@ -56,7 +51,6 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
         try file.replace(with: EvidenceJSON.pretty.encode(Self(entries: merged)))
     }
 
-    /// Returns both lists as one; entries that differ only in their counts become one entry with the sum of the counts.
     private static func merging(_ newEntries: [Entry], into earlierEntries: [Entry]) -> [Entry] {
         var merged = earlierEntries
         for entry in newEntries {

@@ -17,11 +17,8 @@ public struct DrillEnvironment: Sendable {
     public let runs: RunFolders
     /// Reports a line of progress.
     public let say: @Sendable (String) -> Void
-    /// The settings that the user has made with environment variables.
     package var settings = Settings.current
     /// The values of the option `--may-differ`, which name what a change is allowed to alter.
-    ///
-    /// The check named `Plan` uses them.
     package var mayDiffer: [String] = []
     /// Whether a checkpoint is saved after the user's project has been deployed onto a built-in lab.
     ///
@@ -61,11 +58,9 @@ public struct DrillEnvironment: Sendable {
         try await builder(reportingTo: BringUp(timings: timings, say: say))
     }
 
-    /// Returns the builder of the profile's checkpoint, which reports its steps to `progress`.
     package func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
         var builder = try await profile.builder(on: provider, cache: cache, runs: runs, progress: progress)
-        // The list of running sandboxes shows each sandbox's project folder. `checkout.path` is not used for that,
-        // because it may be a temporary copy of the project.
+        // `checkout.path` is not used, because it may be a temporary copy of the project.
         builder.project = SandboxRoll.currentProject
         return builder
     }
@@ -75,7 +70,6 @@ public struct DrillEnvironment: Sendable {
         try await Reporter.shared.preparing("preparing the lab") { try await findOrBuild() }
     }
 
-    /// Returns a fixture with the profile's checkpoint, which is built first if the cache does not have it.
     private func findOrBuild() async throws -> DrillFixture {
         // `parity.yml` is checked first, so that a mistake in it is reported before the long build.
         try profile.checkParityManifest()
@@ -98,13 +92,11 @@ public struct DrillEnvironment: Sendable {
         }
     }
 
-    /// Removes what crashed runs have left on this host, and tells the user about it.
     private func cleanUpAfterCrashedRuns() async throws {
         let cleanup = try await Reaper(runs: runs).reap()
         if let message = cleanup.message { say(message) }
     }
 
-    /// Returns a reporter that shows each line of a build's progress to the user, and also writes it to `log`.
     private func progress(loggingTo log: BuildLog) -> BringUp {
         BringUp(timings: timings, log: log.add) { [say] line in
             if log.isEmpty { say("the details of this build go to \(log.path)") }

@@ -3,15 +3,13 @@ package import Evidence
 package import Machines
 import Runbooks
 
-/// Gives each attempt at a case a fresh sandbox, and reports the verdict.
 extension DrillFixture {
     /// The verdict of a finished case, and the folder of its evidence.
     package typealias Ending = (verdict: Verdict, evidence: EvidenceCase)
 
     /// Runs a case in a fresh sandbox, and returns its verdict.
     ///
-    /// Only the variant "started over" can need more attempts. Its first one interrupts the operator after every step. If
-    /// that fails, each further attempt interrupts after one step, to find the step that is to blame.
+    /// Only the variant "started over" can need more attempts; see ``BreakSearch``.
     package func drill(
         _ plan: DrillPlan, in run: CurrentRun, _ phases: @Sendable (CaseRun) async throws -> Void
     )
@@ -60,7 +58,6 @@ extension DrillFixture {
         }
     }
 
-    /// Shows a case in the progress display while `work` runs.
     private func showing(_ label: CaseLabel, _ work: () async throws -> Ending) async throws -> Ending {
         try await Reporter.shared.showingCase(label.title) {
             // If `work` throws, the case is shown as unproven. If `work` has reported a result, this call does nothing.
@@ -81,14 +78,11 @@ extension DrillFixture {
         return ending
     }
 
-    /// Whether the lab of a case that did not pass keeps running, so that the user can look into it.
-    ///
-    /// `KEEP=1` asks for this. It applies only to normal drills, and not to other runs such as controls.
+    /// Whether the lab of a case that did not pass keeps running, as `KEEP=1` asks.
     package func holdsFailedLabs(of run: CurrentRun) -> Bool {
         environment.settings.holdsFailedLabs && run.shelf == .verdicts
     }
 
-    /// Shows the result of the current case in the progress display, unless the run was interrupted.
     private func report(_ result: Verdict.Result) {
         // After Ctrl-C, all waiting cases end at once without having run. Their results would only fill the screen.
         if !OpenSandboxes.areClosing, !Task.isCancelled { Reporter.shared.endCase(as: result) }

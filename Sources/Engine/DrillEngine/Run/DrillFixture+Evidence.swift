@@ -3,13 +3,7 @@ import Evidence
 import Foundation
 import Machines
 
-/// Creates the evidence folder of a run, with the record that all its cases share.
 extension DrillFixture {
-    /// Creates the evidence folder of a run, and writes the host, provider, commit and digests into it.
-    ///
-    /// - Parameters:
-    ///   - shelf: The kind of run: normal drills, controls, or a person's manual recovery. Each has its own folder.
-    ///   - store: The evidence folder to write into; nil for the usual folder of that kind.
     func openRun(on shelf: EvidenceShelf, in store: EvidenceStore?, digests: Digests) async throws
         -> EvidenceRun
     {
@@ -31,7 +25,6 @@ extension DrillFixture {
         return run
     }
 
-    /// Returns a new run record with the fields that describe the lab and its provider.
     private func describeLab() throws -> RunRecord {
         var record = RunRecord()
         record.provider = checkpoint.description.provider
@@ -46,8 +39,6 @@ extension DrillFixture {
     }
 
     /// Returns sentences that say what this lab cannot test; nil if there are none.
-    ///
-    /// They name the provider's limits, and the Ansible tasks that were skipped when the lab was built.
     private func limitsOfLab() throws -> [String]? {
         var limits = checkpoint.limits
         if let leftOut = try LeftOutTasks(of: checkpoint) { limits.append(leftOut.sentence) }
@@ -56,13 +47,11 @@ extension DrillFixture {
 
     /// Returns the outside hosts that the lab may download from during the run; nil if there are none.
     private func reachableHosts() -> [String]? {
-        // When a change is applied, the lab first runs the old project (`environment`) and then the changed one
-        // (`subject`). So the hosts that either of them lists are reachable at some time.
+        // When a change is applied, the lab runs first the old project and then the changed one, so the hosts of both count.
         let hosts = [environment, subject].flatMap(\.profile.abilities.hostsDuringDrills)
         return hosts.isEmpty ? nil : Set(hosts).sorted()
     }
 
-    /// Returns the store for a kind of evidence: the project's store for verdicts, and a subfolder of it for other kinds.
     private func usualStore(for shelf: EvidenceShelf) -> EvidenceStore {
         let verdictStore = subject.evidence
         if shelf == .verdicts { return verdictStore }
@@ -70,8 +59,6 @@ extension DrillFixture {
     }
 
     /// Whether the files that the run tests may differ from the files in `commit`.
-    ///
-    /// Edits in a clone count too. A clone is another repository of the user, copied into the lab.
     private func isDirty(_ commit: Commit, digests: Digests) throws -> Bool {
         let commitChangedSincePreparation = preparedAt != nil && preparedAt != commit
         let hasEditedClone = digests.clones?.values.contains(ProfileFiles.Clone.edited) == true

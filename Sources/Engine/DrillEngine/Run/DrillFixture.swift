@@ -27,13 +27,10 @@ public struct DrillFixture: Sendable {
     /// This is usually the same as `environment`. When a change is applied, `subject` is the project with the change,
     /// and `environment` is the project before the change.
     package var subject: DrillEnvironment
-    /// The object that prepares the next case's sandbox in advance, to save time; nil if none is prepared.
+    /// Nil if no sandbox is prepared in advance.
     package var spare: SpareSandbox?
     /// Whether the software versions are read from the machines even if the cache has them.
-    ///
-    /// The check `Parity` sets this. It must compare the real machines with the versions that `parity.yml` lists.
     package var observesAgain = false
-    /// The results of the short runs without a fault (quiet runs), which all cases of this fixture share.
     let plainQuietRuns = QuietRuns.Shared()
 
     /// Creates a fixture whose evidence describes the same project that the checkpoint was built from.
@@ -81,8 +78,7 @@ public struct DrillFixture: Sendable {
         digests.image = checkpoint.description.digests["image"]
         digests.checkpoint = checkpoint.description.digests["checkpoint"]
         digests.runbook = try FileDigest.sha256(of: profile.runbookPath)
-        // `subject` and `environment` are usually the same project. But when a change is applied, `subject` has the change,
-        // and the lab was built from `environment`, which does not have it.
+        // When a change is applied, the lab was built without the change.
         let digestsAtBuild = try environment.checkout.digests(of: environment.profile)
         digests.builtFrom = Digests.lab(plays: digestsAtBuild.plays, clones: digestsAtBuild.clones)
         return digests

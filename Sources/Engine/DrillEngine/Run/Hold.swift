@@ -14,7 +14,6 @@ enum Hold {
         let holdFile = "\(sandbox.folder)/hold"
         guard FileManager.default.createFile(atPath: holdFile, contents: nil) else { return }
         do {
-            // This writes a file that tells `drillctl shell` how to enter the sandbox.
             try WayIn.leave(to: system)
         } catch {
             Reporter.shared.tell("sandbox \(sandbox.id) cannot be entered: \(error)")
@@ -23,15 +22,12 @@ enum Hold {
         await waitForRelease(ofSandbox: sandbox.id, holdFile: holdFile)
     }
 
-    /// Waits until `holdFile` is removed, the task is cancelled, or ``longestHold`` has passed.
     private static func waitForRelease(ofSandbox id: String, holdFile: String) async {
         _ = try? await eventually("\(id) is released", within: longestHold, every: .milliseconds(500)) {
-            // `eventually` tries again as long as it gets nil.
             FileManager.default.fileExists(atPath: holdFile) ? nil : ()
         }
     }
 
-    /// Tells the user why a sandbox is kept, and the commands to enter and to release it.
     private static func printInstructions(forSandbox id: String, reason: String) {
         // The user must call `drillctl` by its path. `swift run drillctl` would wait for `swift test` to end.
         let drillctl = HostFiles.built("drillctl")

@@ -8,13 +8,11 @@ import Machines
 struct Inspection: Sendable {
     /// The software versions on the lab's machines, compared with those that `parity.yml` declares.
     struct Parity: Codable, Sendable {
-        /// The expected and the observed version of each component.
         let observations: [ParityObservation]
         /// The components that differ from production.
         let substitutions: [Substitution]
         var taken = Timestamp.now
 
-        /// Whether the versions were read within the last 15 minutes.
         var isRecent: Bool { (0...900).contains(Timestamp.now.seconds(since: taken)) }
 
         /// The version that was found on the machines, for each component's name.
@@ -57,8 +55,6 @@ struct Inspection: Sendable {
     }
 
     /// Returns the software versions of a checkpoint, from the cache if possible.
-    ///
-    /// A result that agrees with `parity.yml` is cached, and is reused for 15 minutes.
     func cachedOrObserved(for fixture: DrillFixture) async throws -> Parity {
         // Only a manifest lists its inputs for a cache key.
         guard profile.abilities.schema != nil else { return try await observe() }
@@ -76,7 +72,6 @@ struct Inspection: Sendable {
         return parity
     }
 
-    /// Returns a cache key that covers everything on which the observed versions depend.
     private func cacheKey(of checkpoint: Checkpoint) throws -> CacheKey {
         var key = CacheKey()
         try key.add("checkpoint", file: checkpoint.entry.manifest)
@@ -89,8 +84,6 @@ struct Inspection: Sendable {
     }
 
     /// Returns the software versions that the machines really have, and the lab's stand-ins.
-    ///
-    /// The file `parity.yml` lists the components of the lab, each with its expected version.
     func observe() async throws -> Parity {
         let manifest = try ParityManifest(
             contentsOf: "\(profile.folder)/parity.yml", architecture: sandbox.plan.architecture.kernelName)
@@ -99,12 +92,10 @@ struct Inspection: Sendable {
         return Parity(observations: observations, substitutions: allComponents.substitutions)
     }
 
-    /// Returns the stand-ins that are built into the profile and that its `parity.yml` does not list.
     private func builtInStandIns(missingFrom manifest: ParityManifest) -> [ParityManifest.Component] {
         profile.abilities.standIns.filter { standIn in manifest.component(standIn.component) == nil }
     }
 
-    /// Reads the version of each component from the machines, and returns the results in the order of `components`.
     private func observeAll(_ components: [ParityManifest.Component]) async throws -> [ParityObservation] {
         // Emulated machines are slow. Under many commands at once, a cluster's nodes may mistake each other for dead.
         let mayBeEmulated = sandbox.provider.slowdown > 1
@@ -112,7 +103,6 @@ struct Inspection: Sendable {
         return try await observeConcurrentlyAndRecheck(components)
     }
 
-    /// Reads the versions of the components one after the other.
     private func observeOneByOne(_ components: [ParityManifest.Component]) async throws -> [ParityObservation]
     {
         var observations: [ParityObservation] = []
@@ -138,7 +128,6 @@ struct Inspection: Sendable {
         return observations
     }
 
-    /// Reads the versions of all components at the same time, and returns each result under the index of its component.
     private func observeConcurrently(_ components: [ParityManifest.Component]) async throws
         -> [Int: ParityObservation]
     {
@@ -152,7 +141,6 @@ struct Inspection: Sendable {
         }
     }
 
-    /// Returns the version of one component in the lab, together with the version that `parity.yml` expects.
     private func observe(_ component: ParityManifest.Component) async throws -> ParityObservation {
         let observedVersion = try await readVersion(of: component)
         return ParityObservation(
@@ -194,7 +182,6 @@ struct Inspection: Sendable {
 }
 
 extension Profile {
-    /// Reads the profile's `parity.yml`, and throws an error if the file has a mistake.
     package func checkParityManifest() throws { _ = try ParityManifest(contentsOf: "\(folder)/parity.yml") }
 }
 

@@ -7,17 +7,13 @@ import Evidence
 /// host. The run's record and each verdict then say so, and the gate refuses these verdicts. If the sandbox can
 /// reach an outside network, no fault is injected even with this setting.
 struct IsolationPolicy: Sendable {
-    /// The environment variable with which the user allows some isolation checks to fail.
     static let variable = "DRILL_WALL"
-    /// The names of the isolation checks that become optional if the user sets `DRILL_WALL=lowered`.
+    /// The names of the isolation checks that may fail with `DRILL_WALL=lowered`.
     static let lowerable = ["environment", "mounts", "files of the host", "descriptors", "abstract sockets"]
 
-    /// Whether the user has set `DRILL_WALL=lowered`, so that the checks in ``lowerable`` may fail.
     let isLowered: Bool
 
-    /// Reads `DRILL_WALL`, the environment variable that makes some isolation checks optional.
-    ///
-    /// - Throws: ``DrillError`` if the value is neither empty nor `lowered`, so that the user notices a typo.
+    /// Throws if `DRILL_WALL` is neither empty nor `lowered`, so that the user notices a typo.
     init(environment: [String: String] = Settings.current.variables) throws {
         let value = environment[Self.variable] ?? ""
         guard value.isEmpty || value == "lowered" else {
@@ -31,12 +27,7 @@ struct IsolationPolicy: Sendable {
     /// Creates the policy that was in force when a run began.
     init(of record: RunRecord) { isLowered = record.wallLowered }
 
-    /// Throws an error if an isolation check has failed, unless this policy allows that check to fail.
-    ///
-    /// - Parameters:
-    ///   - proof: The results of the isolation checks.
-    ///   - refusal: The message of that error.
-    /// - Throws: ``DrillError`` that names each required check that failed. No fault is injected then.
+    /// Throws an error with the message `refusal` if an isolation check has failed that this policy requires.
     func admit(
         _ proof: [BoundaryCheck], or refusal: String = "the isolation check failed, so no fault was injected"
     ) throws {
@@ -47,16 +38,13 @@ struct IsolationPolicy: Sendable {
         throw DrillError(refusal, lastSeen: details.joined(separator: "\n"), next: Self.advice(for: failed))
     }
 
-    /// Returns advice for the user about failed isolation checks.
-    ///
-    /// It suggests `DRILL_WALL=lowered` only if the drill would then run, because all these checks would be optional.
+    /// Suggests `DRILL_WALL=lowered` only if the drill would then run.
     private static func advice(for failedChecks: [BoundaryCheck]) -> String {
         let advice = "run `drillctl doctor`"
         guard failedChecks.allSatisfy(isLowerable) else { return advice }
         return advice + "; \(variable)=lowered runs the drill anyway, but the gate refuses its verdicts"
     }
 
-    /// Whether this check may fail if the user has set `DRILL_WALL=lowered`.
     private static func isLowerable(_ check: BoundaryCheck) -> Bool {
         lowerable.contains { name in check.check == "sandbox: \(name)" || check.check == "operator: \(name)" }
     }

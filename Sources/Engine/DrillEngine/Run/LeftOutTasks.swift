@@ -6,25 +6,20 @@ package import Machines
 package struct LeftOutTasks: Codable, Sendable {
     /// The names of tasks and modules that the manifest lists under `ansible.leaveOut`.
     private let entries: [String]
-    /// The Ansible tasks that `ansible.leaveOut` in the manifest has skipped, in the order of the playbooks.
+    /// The skipped tasks, in the order of the playbooks.
     package let tasks: [String]
 
     private static let fileName = ".left-out.json"
 
-    /// Creates a record of the Ansible tasks that were skipped while a lab was built.
-    ///
-    /// - Parameters:
-    ///   - entries: The names of tasks and modules to skip, as the manifest lists them under `ansible.leaveOut`.
-    ///   - tasks: The tasks that matched one of those names.
     package init(entries: [String], tasks: [String]) {
         self.entries = entries
         self.tasks = tasks
     }
 
-    /// Reads which tasks were skipped when a checkpoint was built; nil if the manifest lists none under `ansible.leaveOut`.
+    /// Nil if the manifest lists nothing under `ansible.leaveOut`.
     init?(of checkpoint: Checkpoint) throws { try self.init(inSafe: checkpoint.safe) }
 
-    /// Reads the record of skipped tasks from `safe`, the folder of a lab's secrets; nil if the folder has no such record.
+    /// Nil if the folder has no record of skipped tasks.
     package init?(inSafe safe: String) throws {
         let saved = SharedPath("\(safe)/\(Self.fileName)")
         guard try saved.exists() else { return nil }

@@ -40,7 +40,6 @@ actor MissedCases {
         try writeWaitingVerdicts()
     }
 
-    /// Writes an unproven verdict for each waiting case; does nothing before ``open(_:blank:)`` is called.
     private func writeWaitingVerdicts() throws {
         guard let (run, blankVerdict) = ready else { return }
         while let missedCase = waiting.popLast() {

@@ -11,8 +11,7 @@ package actor Once<Value: Sendable> {
         do {
             return try await task.value
         } catch {
-            // The failed task is forgotten, so that the next caller tries again. But if another caller has already
-            // started a new task, that new task must be kept.
+            // The next caller must try again. But a new task that another caller has already started must be kept.
             if making == task { making = nil }
             throw error
         }

@@ -5,18 +5,12 @@ package import Operator
 package import Runbooks
 
 extension Profile {
-    /// Returns everything that the check of a runbook needs to know about this profile's lab.
     package func knowledge(cache: Cache) throws -> CheckedProfile {
         try abilities.checked(cache).with(manualSteps: manualSteps(), production: production())
     }
 }
 
 extension CheckedProfile {
-    /// Returns a copy with the manual steps and the addresses of production added.
-    ///
-    /// - Parameters:
-    ///   - manualSteps: The `[HUMAN]` items of the runbook that the simulated operator performs.
-    ///   - production: The addresses that no step may use.
     package func with(manualSteps: HumanTable, production: ProdAddresses) -> CheckedProfile {
         var profile = self
         profile.playedItems = Set(manualSteps.entries.map(\.item))
@@ -25,7 +19,6 @@ extension CheckedProfile {
         return profile
     }
 
-    /// Returns the message for a line of a runbook that names an address of production; nil if the line names none.
     private static func complaint(about line: String, ifItNames production: ProdAddresses) -> String? {
         guard let found = production.finding(in: line) else { return nil }
         // `token` is the address as the line spells it. If its usual form differs, the message shows both.
@@ -53,7 +46,6 @@ package struct RunbookJudgement: Sendable {
     ) async throws {
         let caseNames = cases.map(Self.caseNamesByDrill)
         let findings = RunbookCheck.findings(runbook: runbook, map: rows, profile: profile, only: caseNames)
-        // The shell linter adds its own findings to those of each section.
         let linted = try await ShellLint.check(findings, variables: profile.variables)
         sections = linted.sections
         let notCheckedWithoutMap =
@@ -76,17 +68,12 @@ package struct RunbookJudgement: Sendable {
     package var obstacles: [RunbookProblem] { ofDrilledSections(obstacles) }
 
     /// The problems that would stop a drill if the manifest had a newer `schema`, without duplicates.
-    ///
-    /// `schema` is the version of the manifest's format. Newer versions are stricter about the runbook.
     package var tolerated: [RunbookProblem] {
         ofDrilledSections { section in
             section.problems { finding in !finding.isNote && finding.weight < stoppingWeight }
         }
     }
 
-    /// A message for each problem in the runbook that is tolerated only because the manifest has an old `schema`.
-    ///
-    /// `schema` is the version of the manifest's format. A message names the first version that would stop the drill.
     fileprivate var toleratedWithSchemas: [String] {
         let findings = sections.flatMap(\.findings)
         return tolerated.map { problem in
@@ -103,9 +90,6 @@ package struct RunbookJudgement: Sendable {
     /// An example is a sentence that gives an instruction without a command.
     package var notPlayed: [RunbookProblem] { ofDrilledSections { $0.problems(where: \.isLeftOut) } }
 
-    /// Throws a `RunbookError` if a problem in the runbook prevents a drill from starting.
-    ///
-    /// The error lists these problems, and also the lines of the runbook that the drill would skip.
     fileprivate func throwIfAnyObstacle(in runbook: Runbook) throws {
         let obstacles = obstacles
         guard !obstacles.isEmpty else { return }
@@ -115,7 +99,7 @@ package struct RunbookJudgement: Sendable {
             obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: advice)])
     }
 
-    /// Returns a note with the numbers of the skipped runbook lines; nil if no line is skipped.
+    /// Nil if no line is skipped.
     fileprivate func noteOnSkippedLines(of runbook: Runbook) -> String? {
         let skippedParts = notPlayed
         guard !skippedParts.isEmpty else { return nil }
@@ -124,7 +108,6 @@ package struct RunbookJudgement: Sendable {
         return "\(runbook.name): \(extent)not played: line \(lines); `drillctl runbook check` says why"
     }
 
-    /// Collects problems from all sections that have a drill, and removes duplicates.
     private func ofDrilledSections(_ problems: (SectionFinding) -> [RunbookProblem]) -> [RunbookProblem] {
         var listedProblems: Set<RunbookProblem> = []
         let drilledSections = sections.filter { !$0.drills.isEmpty }
@@ -155,9 +138,6 @@ extension DrillEnvironment {
         return notes
     }
 
-    /// Whether a case expects the runbook to report lost data, but the runbook's settings turn that check off.
-    ///
-    /// A case's `mustReport` gives the words that a step must print. The runbook can set `mustReport: false`.
     private static func ignoresLossReport(
         _ runbook: Runbook, for cases: [DrillCase], of profile: CheckedProfile
     )
@@ -171,8 +151,6 @@ extension DrillEnvironment {
     }
 
     /// Returns the plan for running a case, after checking the text of the case's runbook section.
-    ///
-    /// The check's remarks, such as a list of skipped lines, are stored in the plan's `notes`.
     package func judgedPlan(drill: String, case name: String) async throws -> DrillPlan {
         var plan = try plan(drill: drill, case: name)
         plan.notes = try await judge([DrillCase(drill: plan.drill, name: name)])

@@ -59,9 +59,6 @@ package struct ScratchSandbox: Sendable {
             await addingCauses(to: failure, lastStep: outcome.steps.last, sectionStart: sectionStart))
     }
 
-    /// Returns the message of a failed section, followed by its likely causes in parentheses.
-    ///
-    /// - Parameter sectionStart: The time on the journal's clock at which the section began.
     private func addingCauses(to failure: String, lastStep: StepRecord?, sectionStart: Duration) async
         -> String
     {
@@ -75,6 +72,5 @@ package struct ScratchSandbox: Sendable {
         return failure + causes.map { " (\($0))" }.joined()
     }
 
-    /// Removes the lab's secrets from a text.
     package func redact(_ text: String) -> String { journal.redact(text) }
 }

@@ -12,7 +12,7 @@ extension Selection {
         self.init(cases: CaseSelection.names(in: settings.cases ?? ""), isStale: settings.stale == "1")
         isBadNight = settings.isBadNight
         guard let filter = settings.filter else { return }
-        // `gates` are checks that the lab is like production. They have no cases, so setting CASES excludes them.
+        // Gates have no cases, so setting CASES excludes them.
         let gateNames = cases.isEmpty ? profile.gates.map(\.name) : []
         drills = try Self.suites(
             among: profile.drills.map(\.name), beginningWith: project.prefixOfDrillSuites, matching: filter,
@@ -30,11 +30,6 @@ extension Selection {
         }
     }
 
-    /// Returns the suites that the regular expression `filter` selects.
-    ///
-    /// A suite is selected if `filter` matches its name or one of its tests.
-    ///
-    /// - Parameter tests: The ids of all tests. An id begins with its suite, such as `Drills.VaultSeal/`.
     private static func suites(
         among names: [String], beginningWith prefix: String, matching filter: String, tests: [String]
     ) throws
@@ -90,7 +85,6 @@ extension Selection {
     package func isEmptied(by filters: [String], of profile: any Profile, prefix: String = "Drills.") throws
         -> Bool
     {
-        // `choose` keeps only the drills that have a case which matches the environment variable CASES.
         let suites =
             try choose(from: profile).names.map { "\(prefix)\($0)/" }
             + profile.gates.map { "Drills.\($0.name)/" }
@@ -114,9 +108,6 @@ extension DrillError {
 }
 
 extension Profile {
-    /// Whether this profile has a test suite of this name.
-    ///
-    /// Each drill is one suite. So is each of the `gates`, which check that the lab is like production.
     fileprivate func hasSuite(named suite: String) -> Bool {
         drills.contains { $0.name == suite } || gates.contains { $0.name == suite }
     }

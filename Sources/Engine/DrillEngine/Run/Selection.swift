@@ -4,7 +4,6 @@ import Runbooks
 
 /// A request for some drills and cases; ``choose(from:in:)`` finds them in a profile.
 package struct Selection: Sendable {
-    /// The selected cases and fidelity gates (checks that the lab is like production), in the profile's order.
     package struct Chosen: Sendable {
         package let cases: [DrillCase]
         package let gates: [FidelityGate]
@@ -15,8 +14,6 @@ package struct Selection: Sendable {
         }
 
         /// The names of the selected test suites, such as `VaultSeal`, without duplicates.
-        ///
-        /// Each drill is one suite. So is each of the `gates`, which are checks that the lab is like production.
         package var names: [String] {
             var listedNames: Set<String> = []
             let drillNames = cases.map(\.drill).filter { listedNames.insert($0).inserted }
@@ -24,9 +21,7 @@ package struct Selection: Sendable {
         }
     }
 
-    /// The names of the wanted drills; an empty list selects all.
-    ///
-    /// A name may also be that of a fidelity gate, which is a check that the lab is like production.
+    /// The names of the wanted drills and fidelity gates; an empty list selects all.
     package var drills: [String]
     /// The names of the wanted cases; an empty list selects all.
     ///
@@ -49,7 +44,7 @@ package struct Selection: Sendable {
         self.isOneEach = isOneEach
     }
 
-    /// Returns the selected cases and fidelity gates (checks that the lab is like production).
+    /// Returns the selected cases and fidelity gates.
     ///
     /// The result is empty only if `isStale` is set and every drill has passed with the current text of its section.
     ///
@@ -69,11 +64,6 @@ package struct Selection: Sendable {
         return Chosen(cases: chosenCases, gates: chosen.gates)
     }
 
-    /// Returns the selected cases, including their bad-night variants.
-    ///
-    /// It also returns the selected fidelity gates, which are checks that the lab is like production.
-    ///
-    /// - Parameter names: The names of the wanted drills and gates; an empty list means all drills.
     private func chooseWithVariants(named names: [String], from profile: any Profile, in checkout: Checkout?)
         throws -> (cases: [DrillCase], gates: [FidelityGate])
     {
@@ -85,9 +75,6 @@ package struct Selection: Sendable {
         return (matchingCases, asksOnlyForCases ? [] : named.gates)
     }
 
-    /// Returns the names of the drills that have not passed with the current text of their section.
-    ///
-    /// - Throws: `DrillError` if this selection also names drills or cases, which `--stale` does not allow.
     private func staleDrills(of profile: any Profile, in checkout: Checkout?) throws -> [String] {
         guard drills.isEmpty, cases.isEmpty else {
             throw DrillError(
@@ -101,9 +88,6 @@ package struct Selection: Sendable {
         return staleStandings.map(\.row.drill)
     }
 
-    /// Returns the cases, each followed by all its bad-night variants.
-    ///
-    /// This includes the variants that start over just once: after step 1, after step 2, and so on.
     private static func addingVariants(to cases: [DrillCase], of profile: any Profile, in checkout: Checkout?)
         throws -> [DrillCase]
     {
@@ -119,11 +103,9 @@ package struct Selection: Sendable {
         return all
     }
 
-    /// Keeps only the first case of each drill, together with the bad-night variants of that case.
     private static func firstOfEachDrill(in cases: [DrillCase]) -> [DrillCase] {
         cases.filter { drillCase in
             let firstOfDrill = cases.first { other in other.drill == drillCase.drill }
-            // `plain` is the case without its bad-night variant, so the variants of the first case match too.
             return firstOfDrill?.plain == drillCase.plain
         }
     }

@@ -14,13 +14,9 @@ public struct VerdictDraft: Sendable {
     var refusal: (any Error)?
     /// Whether the case may not run because the lab's software versions differ from those that `parity.yml` lists.
     var hasDrift = false
-    /// The state that a recovery must not change, such as the output of the manifest's `baseline` commands.
-    ///
     /// It is read before any fault, and is nil if reading failed.
     var baseline: (any Baseline)?
-    /// Returns the object that makes the quiet runs for a case; nil if the case has none.
-    ///
-    /// A quiet run has no fault, and so shows which data of the lab changes by itself.
+    /// Returns nil for a case that has no quiet runs.
     package var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
     /// Whether the case's sandbox is still needed after the verdict, as with `KEEP=1`.
     ///
@@ -28,19 +24,14 @@ public struct VerdictDraft: Sendable {
     package var keepsLab = true
     /// The survey that was taken while a sandbox, prepared in advance, waited for this case; nil if there is none.
     var earlyReading: EarlyReading?
-    /// The values of the option `--may-differ`, which name what a change is allowed to alter.
     package var mayDiffer: [String] = []
     private let began = ContinuousClock.now
-    /// The run that the case belongs to.
     package let run: EvidenceRun
     /// The checkout that the drills run from; the user may edit it while they run.
     package let checkout: Checkout
     /// Reads the folder of a sandbox's secrets, and returns each secret under its name.
     let secrets: @Sendable (_ folder: String) throws -> [String: String]
 
-    /// Creates a draft, and copies the commit and the sandbox's description from `run`.
-    ///
-    /// - Parameter secrets: Reads a sandbox's secrets from a folder, and returns them by name.
     init(
         _ run: EvidenceRun, of checkout: Checkout,
         secrets: @escaping @Sendable (String) throws -> [String: String]

@@ -16,11 +16,6 @@ struct BreakSearch {
     var step: Int? { untried.first }
 
     /// Returns the attempt whose verdict the case gets; nil if the case must run again.
-    ///
-    /// The variant "started over" interrupts the operator after every step, so a failure does not show which step is to
-    /// blame. The case then runs again for each step, with only that one interruption, until an attempt does not pass.
-    ///
-    /// - Parameter attempt: The attempt that has just finished.
     mutating func conclusion(after attempt: Attempt) throws -> Attempt? {
         guard let firstAttempt = first else {
             let mustRunAgain = try beginIfNeeded(with: attempt)
@@ -34,13 +29,6 @@ struct BreakSearch {
         return try decidingAttempt(first: firstAttempt, last: attempt)
     }
 
-    /// Chooses the attempt whose verdict the case gets, after a failed case was run again to find the cause.
-    ///
-    /// The last attempt is chosen, unless the first one lost data and the last one did not fail.
-    ///
-    /// - Parameters:
-    ///   - first: The failed attempt, in which the operator was interrupted many times.
-    ///   - last: The latest attempt, in which the operator was interrupted only one time.
     private func decidingAttempt(first: Attempt, last: Attempt) throws -> Attempt {
         let hasLastFailed = last.verdict.result == .failed
         // Data loss can depend on timing. So an attempt that lost data fails the case, even if later attempts pass.
@@ -57,15 +45,11 @@ struct BreakSearch {
 
     /// Stops looking for the step that made a case fail, and returns the attempt that originally failed, if any.
     func giveUp() throws -> Attempt? {
-        // The first attempt's evidence was moved away, so that later attempts could use its folder.
         try first?.evidence.putBack()
         return first
     }
 
-    /// Prepares further attempts, to find the step that made `attempt` fail; returns false if none are needed.
-    ///
-    /// In the variant "started over", the operator is interrupted and begins again at step 1. Each interruption is
-    /// called a break. If a failed attempt had several breaks, any of them could be the cause.
+    /// Prepares further attempts if `attempt` has failed with several breaks; returns false if none are needed.
     private mutating func beginIfNeeded(with attempt: Attempt) throws -> Bool {
         let section = attempt.record.section
         guard attempt.verdict.result == .failed, section.breaks.count > 1, let lastBreak = section.breaks.last
@@ -76,19 +60,18 @@ struct BreakSearch {
         attempt.say("looking for the step after which starting over fails, in a fresh sandbox")
         try attempt.evidence.setAside()
         first = attempt
-        // Each further attempt interrupts the operator after one step. The likeliest cause of the failure is the last
-        // interruption, so it is tested first. If it came after step 3 of 5, the order is 3, 2, 1, 4, 5.
+        // The last break is the likeliest cause, so it is tested first. If it came after step 3 of 5, the order is 3,
+        // 2, 1, 4, 5.
         let earlierSteps = (1...lastBreak).reversed()
         let laterSteps = (1...section.lines.count).dropFirst(lastBreak)
         untried = ArraySlice(earlierSteps) + laterSteps
         return true
     }
 
-    /// Adds a warning to a later attempt at a case, to say that the first attempt failed.
+    /// Adds the warning that the first attempt has failed.
     ///
-    /// The first attempt had many "breaks": interruptions after which the operator begins again at step 1. So many can
-    /// reach a limit that a person would not reach, such as systemd's limit on restarts. The later attempt had only one
-    /// break and did not fail, so a warning is enough.
+    /// Many breaks can reach a limit that a person would not reach, such as systemd's limit on restarts. The later
+    /// attempt had only one break and did not fail, so a warning is enough.
     private static func addingWarning(about first: Attempt, to laterAttempt: Attempt) -> Attempt {
         var attempt = laterAttempt
         let reason = first.evidence.journal.redact(first.verdict.reason).brief

@@ -16,28 +16,20 @@ struct StartingOver {
     private var onlyBreak: Int? { plan.onlyBreak ?? plan.variant?.afterStep }
     private var isInterruptedAfterEveryStep: Bool { onlyBreak == nil }
 
-    /// Runs the section for the bad-night variant "started over".
-    ///
-    /// First come one or more interrupted runs, each of which begins at step 1. Then comes one complete run.
-    ///
-    /// - Returns: The output of each step that ran.
+    /// Returns the output of each step that ran.
     func follow(in lab: CaseContext, _ record: inout CaseRecord) async throws -> [String] {
         let began = lab.now
         let interrupted = try await followWithInterruptions(in: lab, &record)
         if isInterruptedAfterEveryStep { noteStepsWithoutInterruption(in: &record) }
-        // Only the last run of the section counts as recovery time. So the interrupted runs are recorded as waiting
-        // time, and the time of their manual steps is dropped.
+        // Only the last pass counts as recovery time.
         record.draft.addWait(lab.now - began)
         record.section.humanSeconds = 0
         return try await interrupted.outputs + player.follow(interrupted.sectionToRepeat, filling: &record)
     }
 
-    /// Runs the section again and again, a little further each time: step 1, then steps 1 and 2, and so on.
+    /// Runs all passes but the last one.
     ///
-    /// If the plan names a single step after which to interrupt the operator, there is just one run, up to that step.
-    ///
-    /// - Returns: The output of each step that ran, and the section without the finished steps that must not be
-    ///   repeated.
+    /// - Returns: Each step's output, and the section without the finished steps that must not be repeated.
     private func followWithInterruptions(in lab: CaseContext, _ record: inout CaseRecord) async throws -> (
         outputs: [String], sectionToRepeat: Section
     ) {
@@ -47,10 +39,8 @@ struct StartingOver {
         var finishedSteps = 0
         var section = plan.section
         while finishedSteps < lastStepToRun {
-            // `section` lacks the finished steps that must not be repeated, such as restoring a snapshot.
             let removedSteps = stepCount - section.steps.count
             let repeatedSteps = finishedSteps - removedSteps
-            // This player stops early, usually after the first step that has not run before.
             let stoppingPlayer = playerThatStops(afterRepeating: repeatedSteps, in: lab)
             let stepOutputs = try await stoppingPlayer.follow(section, filling: &record)
             outputs += stepOutputs
@@ -65,28 +55,21 @@ struct StartingOver {
         return (outputs, section)
     }
 
-    /// Returns a player that runs the section only up to the operator's next interruption.
-    ///
-    /// That is normally right after the first step that has not run before.
-    ///
-    /// - Parameter repeatedSteps: How many steps at the beginning of the section have run before.
+    /// Returns a player that stops at the next break, which is normally after the first step that has not run before.
     private func playerThatStops(afterRepeating repeatedSteps: Int, in lab: CaseContext) -> SectionPlayer {
         let passBegan = lab.now
         var stoppingPlayer = player
         stoppingPlayer.goesOn = { [onlyBreak] stepsDone in
-            // The plan may name a single step after which the operator is interrupted.
             if let lastStepToRun = onlyBreak { return stepsDone < lastStepToRun }
             let isStillRepeating = stepsDone < repeatedSteps
             if isStillRepeating { return true }
             let isBeforeFirstNewStep = stepsDone == repeatedSteps
             if isBeforeFirstNewStep {
                 let secondsOfRepeating = (lab.now - passBegan) / Double(lab.slowdown)
-                // `seesNoChange()` compares the lab with this survey. Without a survey, it returns false.
                 await lab.stepWatch.surveyIfSlow(secondsOfRepeating: secondsOfRepeating)
                 return true
             }
-            // Interrupting the operator costs time, because all steps then run again. After a step that has changed
-            // nothing, an interruption would test nothing new. So in that case the section continues.
+            // After a step that has changed nothing, a break would cost time and test nothing new.
             return await lab.stepWatch.seesNoChange()
         }
         return stoppingPlayer
@@ -101,7 +84,6 @@ struct StartingOver {
         try await Settle(fault: nil, expectation: scenario.expect, plan: plan).awaitService(in: lab)
     }
 
-    /// Returns the section without the finished steps that must not be repeated.
     private func sectionToRepeat(after finishedSteps: Int, notingIn verdict: inout Verdict) -> Section {
         var section = plan.section
         for step in plan.section.steps.prefix(finishedSteps) {
@@ -110,10 +92,6 @@ struct StartingOver {
         return section
     }
 
-    /// Notes in the verdict which interruptions were left out to save time.
-    ///
-    /// The variant "started over" normally interrupts the operator after every step, and begins again at step 1.
-    /// In a slow section, there is no interruption after a step that changes nothing.
     private func noteStepsWithoutInterruption(in record: inout CaseRecord) {
         let interruptedAfter = record.section.breaks
         var lines: [String] = []
@@ -121,16 +99,12 @@ struct StartingOver {
             lines.append("\(step.position)")
         }
         guard !lines.isEmpty else { return }
-        // A step without an interruption still runs again, whenever the operator starts over after a later step.
         record.draft.note(
             "The section is slow, so the operator did not start over after the steps that were seen to change "
                 + "nothing: line \(lines.joined(separator: ", ")). They were repeated all the same.")
     }
 
     /// Decides whether the operator skips a finished step when starting over, and explains that in the verdict.
-    ///
-    /// The manifest can mark a step as `once`, which means that it must not be repeated. Since version 4 of the
-    /// manifest's format (`schema: 4`), the mark counts only if the runbook's text also warns the reader.
     private func isSkipped(_ step: Step, notingIn verdict: inout Verdict) -> Bool {
         guard let once = step.once else { return false }
         let place = "\(plan.section.file):\(step.line)"
@@ -155,9 +129,6 @@ struct LearnUsualChanges: Phase {
     let cause = Verdict.Cause.start
     let plan: DrillPlan
 
-    /// Surveys the healthy lab a second time, to learn which data the ledger's clients change.
-    ///
-    /// Later, these changes are ignored when the drill asks whether a step of the runbook has changed the lab.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async {
         guard needsToKnowWhichStepsChangeLab, record.surveysData,
             let system = lab.system.surveyed, let first = record.survey?.before
@@ -165,10 +136,6 @@ struct LearnUsualChanges: Phase {
         await lab.stepWatch.learn(since: first) { try? await system.survey(withData: true, after: first) }
     }
 
-    /// Whether the drill needs to know which steps of the section change the lab.
-    ///
-    /// The variant "started over" begins the section again after every step, which is slow in a long section. There,
-    /// the drill saves time: it does not begin again after a step that has changed nothing.
     private var needsToKnowWhichStepsChangeLab: Bool {
         guard let variant = plan.variant, variant.kind == .startedOver else { return false }
         let startsOverOnlyOneTime = plan.onlyBreak != nil || variant.afterStep != nil

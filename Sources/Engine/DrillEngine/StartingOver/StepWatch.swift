@@ -7,8 +7,7 @@ import Surveys
 actor StepWatch {
     /// The minimum length of a section, in steps, for which the drill checks whether each step changes the lab.
     static let fewestSteps = 5
-    /// Repeating the finished steps counts as slow if it takes more than this many seconds.
-    private static let slowPass = 20.0
+    private static let slowPassSeconds = 20.0
 
     /// Takes a survey of the lab.
     ///
@@ -26,7 +25,7 @@ actor StepWatch {
     ///
     /// - Parameters:
     ///   - first: The survey from before the clients began to write.
-    ///   - read: Takes a new survey, or returns nil if that fails. It is kept for the surveys between the steps.
+    ///   - read: Takes a new survey, or returns nil if that fails.
     func learn(since first: LabSurvey, read: @escaping @Sendable () async -> LabSurvey?) async {
         let second = await read() ?? first
         // If a client has added a file, it may write to that file again later. So those files count as changed too.
@@ -36,23 +35,17 @@ actor StepWatch {
         unread = first.unread
     }
 
-    /// Surveys the lab before a step, but only if repeating the earlier steps was slow.
-    ///
-    /// The variant "started over" begins the section again after every step. To save time, it does not do so after a
-    /// step that has changed nothing. ``seesNoChange()`` needs this survey to recognize such a step.
-    ///
-    /// - Parameter secondsOfRepeating: How long it has just taken to repeat the earlier steps.
+    /// Takes the survey that ``seesNoChange()`` needs, but only if repeating the earlier steps was slow.
     func surveyIfSlow(secondsOfRepeating: Double) async {
         // If repeating the steps is quick, a survey could cost more time than it saves.
-        previousSurvey = secondsOfRepeating > Self.slowPass ? await read() : nil
+        previousSurvey = secondsOfRepeating > Self.slowPassSeconds ? await read() : nil
     }
 
     /// Takes a new survey, and returns whether the lab is unchanged since the previous one.
     ///
     /// Changes by the ledger's clients are ignored. If either survey is missing, the answer is false.
     func seesNoChange() async -> Bool {
-        // A change could hide in data that a survey failed to read. So each survey must have the same gaps (`unread`)
-        // as the first survey of the case.
+        // A change could hide in data that a survey failed to read.
         guard let before = previousSurvey.take(), before.unread == unread, let after = await read() else {
             return false
         }
@@ -65,7 +58,6 @@ actor StepWatch {
         Dictionary(grouping: survey.items) { "\($0.label) in \($0.within)" }
     }
 
-    /// Describes each item that was added, changed or removed between two surveys.
     private static func changes(from before: LabSurvey, to after: LabSurvey) -> Set<String> {
         let old = byName(before)
         let new = byName(after)

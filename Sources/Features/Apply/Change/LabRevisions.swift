@@ -51,7 +51,6 @@ package struct LabRevisions: Sendable {
             next: "edit one, or use --base to name the revision that production runs\(inClone)")
     }
 
-    /// Removes the copies.
     package func remove() {
         project?.remove()
         for clone in clones.values { clone.remove() }

@@ -17,14 +17,12 @@ package enum MemoryLimits {
         return loweredLimits.keys.sorted()
     }
 
-    /// The memory limits of each workload, by its name; a limit that several replicas share is listed once.
     private static func limitsByWorkload(of services: [Service]) -> [String: [String]] {
         Dictionary(grouping: services, by: \.workload).mapValues { replicas in
             Set(replicas.compactMap(\.memoryLimit)).sorted()
         }
     }
 
-    /// Whether an edit of a file, from the text `before` to the text `after`, adds a memory limit or lowers one.
     package static func areLowered(from before: String, to after: String) -> Bool {
         lowers(limits(in: before), to: limits(in: after))
     }

@@ -15,11 +15,10 @@ struct ApplyChange: Phase {
     var steps: (any Phase)?
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        // Some labs do not enforce memory limits, so a limit that is too low causes no crash there. To notice a lowered
-        // limit anyway, read the services' limits now, and compare them after the change.
+        // Where limits are not enforced, a limit that is too low causes no crash. So the limits themselves are compared.
         let servicesBefore = try await servicesIfLimitsAreIgnored(in: lab)
         recordAllowedOutage(in: lab, &record)
-        // Log the start of the change. It takes the place of a drill's fault.
+        // The change takes the place of a drill's fault.
         record.injected = try lab.mark(
             .inject(
                 .init(
@@ -43,9 +42,6 @@ struct ApplyChange: Phase {
     }
 
     /// Records how long a store may refuse writes during the change.
-    ///
-    /// On slow machines, each client waits longer between two writes. This extra wait is recorded too, so that it does
-    /// not count as an outage.
     private func recordAllowedOutage(in lab: CaseContext, _ record: inout CaseRecord) {
         record.ledger.allowedOutage = change.allowedOutage.seconds
         // In a slow lab, the clients pause `slowdown` times longer on purpose. For example, 1 s becomes 4 s. Record the
@@ -57,7 +53,6 @@ struct ApplyChange: Phase {
         }
     }
 
-    /// Runs the check "applied", which fails if the change cannot be applied.
     private func checkThatChangeApplies(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         try await lab.check("applied", of: change, isAStep: true, &record) { record in
             let unappliedFiles = try await lab.apply(change, timings: timings, record)
@@ -68,16 +63,12 @@ struct ApplyChange: Phase {
         }
     }
 
-    /// Runs the check "healthy": the probes must succeed, and each store must accept a write.
     private func checkHealth(of lab: CaseContext, _ record: inout CaseRecord) async throws {
         try await lab.check("healthy", of: change, &record) { record in
             let began = lab.now
             let probeOutputs = try await awaitHealth(of: lab, record)
-            // `shown` hides an output if it may contain data from production.
             let seen = probeOutputs.mapValues(record.shown)
-            // Wait until each store accepts a new write.
             try await lab.clients.getThrough(since: lab.now)
-            // Log that the lab is healthy again.
             try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
             return seen.inOneLine
         }
@@ -98,9 +89,7 @@ struct ApplyChange: Phase {
         }
     }
 
-    /// Makes the case unproven if the change adds or lowers a memory limit that the lab's machines do not enforce.
-    ///
-    /// On such machines, a healthy lab does not prove that the limit is safe.
+    /// Where memory limits are not enforced, a healthy lab does not prove that a new or lower limit is safe.
     private func markUnprovenIfLimitsAreLower(
         comparedWith servicesBefore: [Service], in lab: CaseContext, _ record: inout CaseRecord
     ) async throws {
@@ -126,13 +115,11 @@ struct ApplyChange: Phase {
         do {
             return try await watch.during { try await system.becomesHealthy(within: change.settling) }
         } catch is Hopeless {
-            // A service will not recover. Run the probes once more without waiting, to get an error that lists every
-            // failing probe.
+            // The probes run once more without waiting, to get an error that lists every failing probe.
             return try await system.becomesHealthy(within: .zero)
         }
     }
 
-    /// Returns a watcher that ends the wait for a healthy lab as soon as a service is certain to stay broken.
     private func watchForBrokenServices(of system: any SurveyedSystem, at now: Double, _ record: CaseRecord)
         -> HopeWatch
     {
@@ -140,19 +127,15 @@ struct ApplyChange: Phase {
         // An app may crash only because its database is still starting. The allowed outage is used as the time that
         // such a start may take.
         let secondsToStart = record.allowedOutage
-        // A systemd unit that ran before the change must not stay down.
         let ranBeforeChange = record.survey?.before.items(.unit).filter { $0.states.contains(.runs) } ?? []
         let unitsThatMustRun = Set(ranBeforeChange.map { "unit \($0.name) on \($0.place)" })
-        // Count all crashes since the start of the change.
         let secondsSinceChange = now - (record.injected ?? now)
         return HopeWatch(
             of: system, ignoring: crashingBeforeChange, calmSeconds: secondsToStart,
             neededUnits: unitsThatMustRun, earlierSeconds: secondsSinceChange)
     }
 
-    /// Reads the services with their memory limits, so that the limits before and after the change can be compared.
-    ///
-    /// - Returns: Nil if the lab enforces memory limits. There, a limit that is too low shows itself by a crash.
+    /// Nil if the lab enforces memory limits, because a limit that is too low then shows itself by a crash.
     private func servicesIfLimitsAreIgnored(in lab: CaseContext) async throws -> [Service]? {
         let sandbox = lab.system.sandbox
         guard !sandbox.provider.enforcesLimits(limitsContainers: sandbox.plan.limitsContainers) else {
@@ -185,7 +168,6 @@ struct KeepRunning: Phase {
     let change: ProfileChange
     var scope = WatchCrashes.Scope.all
 
-    /// Runs the check "stays healthy", which fails if a service crashes.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         try await lab.check(scope == .pods ? "pods stay healthy" : "stays healthy", of: change, &record) {
             record in
@@ -218,8 +200,7 @@ extension CaseContext {
     fileprivate func apply(_ change: ProfileChange, timings: Timings, _ record: CaseRecord) async throws
         -> [Verdict.ChangeReport.UnappliedFile]
     {
-        // `drillctl apply --after` can restore production data into the lab, and progress lines may quote that data. If
-        // so, send the lines to the private log `backupOutput`, which is not saved with the evidence.
+        // Progress lines may quote data that was restored from production, which must stay out of the evidence.
         let isWithheld = record.withholdsOutput
         if isWithheld { say("\(change.summary) …") }
         return try await change.apply(
@@ -246,8 +227,7 @@ extension CaseContext {
             try Task.checkCancellation()
             if error.isExpiredWait { record.expiredCheck = wait(since: began) }
             addFailedCheck(name, with: error, to: &record)
-            // Skip the detailed explanation if the lab holds data from production. It would quote the services' output,
-            // and so could reveal that data.
+            // The detailed explanation quotes the services' output, and so could reveal data from production.
             guard !record.withholdsOutput else { return }
             let failure = await failure(error, isOfAStep: isAStep, since: began, in: record)
             let objection = await change.objection(to: failure, base: record.survey?.before)
@@ -255,10 +235,7 @@ extension CaseContext {
         }
     }
 
-    /// Records a failed check with its error, but keeps data from production out of the evidence.
     private func addFailedCheck(_ name: String, with error: any Error, to record: inout CaseRecord) {
-        // If the lab has restored a production backup, the user may ask for full errors in a private log. In all other
-        // runs, this call does nothing.
         backupOutput.show("\(name): \(error)")
         let errorWithoutOutput = (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords
         let safeDescription = errorWithoutOutput ?? CaseRecord.withheld

@@ -14,13 +14,11 @@ struct BeginChange: Phase {
     /// This is false when a change is applied for the second time, because repeating it must not lose more data.
     let keepsDeclarations: Bool
 
-    /// Records what the change is allowed to alter, and what is known about the change in advance.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.rules = change.rules
         let isAppliedSecondTime = !keepsDeclarations
         if isAppliedSecondTime {
-            // With `--may-differ`, the user can allow a change to alter some data. Repeating the change must alter
-            // nothing more, so remove those entries. Keep the entries that only allow an outage.
+            // Repeating the change must alter nothing more, so only the entries that allow an outage stay.
             record.rules?.mayDiffer.removeAll { entry in DeclaredOutage(entry) == nil }
         }
         record.change = change.newRecord
@@ -47,16 +45,11 @@ struct OfferPackages: Phase {
 }
 
 /// Records measurements of the base, which is the lab without the change, for later comparisons.
-///
-/// The measurements were taken in a separate sandbox.
 struct AddBaseMeasurements: Phase {
     let cause = Verdict.Cause.start
     let explainsFailure = true
     let base: BaseMeasurements
 
-    /// Records two measurements of the lab without the change: its quiet runs, and what its backup jobs save.
-    ///
-    /// If the jobs could not be measured, the case is unproven.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.survey?.plainRuns = base.plainRuns
         do { record.change?.savedBefore = try base.saved.get() } catch { record.doubts.append(error) }
@@ -64,17 +57,13 @@ struct AddBaseMeasurements: Phase {
 }
 
 /// Surveys the lab before the change, and before the clients start to write.
-///
-/// The user may ask for a drill to restore a backup into the lab before the change. This phase then runs a second time
-/// after the restore, and the new survey replaces the old one.
 struct SurveyBase: Phase {
     let cause = Verdict.Cause.start
     let change: ProfileChange
 
-    /// Surveys the lab before the change, and meanwhile finds out which machines already refuse an SSH login.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        // With `drillctl apply --after DRILL`, this phase runs twice: before and after DRILL restores a backup. Keep
-        // the survey from before the restore, to find out which data the restore has added.
+        // With `drillctl apply --after`, this phase runs before and after the restore. The earlier survey shows which
+        // data the restore has added.
         let beforeRestore = record.survey.take()?.before
         guard let system = lab.system.surveyed else { return }
         async let refusedLogins = change.refusedLogins(in: system.sandbox)
@@ -95,12 +84,10 @@ struct SurveyChange: Phase {
     let explainsFailure = true
     let change: ProfileChange
 
-    /// Surveys the changed lab, and compares it with the survey from before the change.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let first = record.survey?.before else { return }
         try await record.unprovenIfThrowing(.survey, "the lab could not be surveyed after the change") {
             record in
-            // To tell settings from data, the comparison must know what created each file.
             let origins = try originsOfFiles(surveyedAs: first, in: lab, record)
             record.survey?.origins = origins
             // After a failed check, the survey does not wait for services to start.
@@ -111,8 +98,6 @@ struct SurveyChange: Phase {
     }
 
     /// Finds out what created the lab's files, such as a playbook or a backup job.
-    ///
-    /// The survey uses this to tell settings from data.
     private func originsOfFiles(surveyedAs first: LabSurvey, in lab: CaseContext, _ record: CaseRecord) throws
         -> Origins
     {
@@ -133,9 +118,7 @@ struct LogIn: Phase {
     let explainsFailure = true
     let change: ProfileChange
 
-    /// Tries a new SSH login on each machine, and records the errors.
-    ///
-    /// This phase runs again after a reboot. A machine that has refused a login before keeps its earlier error.
+    /// This phase runs again after a reboot, and a machine that has refused a login before keeps its earlier error.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let earlier = record.change?.refusedAfter ?? [:]
         record.change?.refusedAfter = try await change.refusedLogins(in: lab.system.sandbox)
@@ -171,9 +154,7 @@ struct RebootOrSurvey: Phase {
     let cause = Verdict.Cause.survey
     let change: ProfileChange
 
-    /// Reboots the changed lab if that is required, and otherwise repeats the survey if it is out of date.
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        // Both checks below build on the survey after the change. If that survey is missing, skip them.
         let wasSurveyedAfterChange = record.survey?.readings.isEmpty == false
         guard wasSurveyedAfterChange else { return }
         let hasAppliedNothing = record.change?.appliesNothing == true
@@ -181,16 +162,12 @@ struct RebootOrSurvey: Phase {
             let phases = deployments.isEmpty ? [] : [ReplacePods(change: change, deployments: deployments)]
             try await lab.run(phases, filling: &record)
         } else if !hasAppliedNothing {
-            // `Reboot` does nothing if this change needs no reboot.
             try await Reboot(timeout: change.settling).run(in: lab, &record)
         }
         let hasRunJobs = record.change?.savedAfter?.jobs.isEmpty == false
-        // The last survey is out of date if scheduled jobs have run since then, or if the case has spent time watching
-        // for crashes.
         let mayHaveChangedSinceSurvey = record.crashes.didWait || hasRunJobs
         if record.rebooted != nil {
-            // `Reboot` has already taken a new survey. But new SSH settings may take effect only at boot, so test the
-            // login again.
+            // New SSH settings may take effect only at boot.
             try await LogIn(change: change).run(in: lab, &record)
         } else if mayHaveChangedSinceSurvey, !record.hasRestarted {
             try await Survey(settling: change.settling).run(in: lab, &record)
