@@ -4,8 +4,7 @@ import Surveys
 
 /// One step of judging a case.
 ///
-/// Each check runs on every kind of case: a drill's case, an applied change, and a fidelity gate (a test that the lab
-/// is still like production).
+/// Each check runs on every kind of case: a drill's case, an applied change, and a fidelity gate.
 protocol Check {
     /// Judges a case, and adds the notes and warnings of this check to the verdict.
     ///
@@ -24,11 +23,9 @@ struct CheckResult {
     var usedDeclarations: [String] = []
     /// Whether the objections decide the result of the case; if false, they are only warnings.
     ///
-    /// A manifest states the version of its rules, such as `schema: 3`. A check that came with a later version is not
-    /// enforced for that manifest.
+    /// A check is not enforced for a manifest whose `schema` is older than the check.
     var isEnforced = true
 
-    /// The entry for the verdict's list of checks; nil if the check is not listed.
     var entry: Verdict.Check? {
         guard isEnforced, let name, let text = objections.gravest?.finding ?? success else { return nil }
         return Verdict.Check(name: name, holds: objections.isEmpty, seen: text)
@@ -50,14 +47,11 @@ struct JudgedCase {
         summary = ChangeSummary(of: record, comparisons: surveys.map(\.all))
     }
 
-    /// The differences that the user has allowed with `mayDiffer`.
     var declarations: Declarations { Declarations(patterns: record.rules?.mayDiffer ?? []) }
 
     var isChange: Bool { record.change != nil }
 
     /// Whether the newer checks, such as the reboot check, can fail the case.
-    ///
-    /// It is false only for an applied change with `schema: 3` or lower in its manifest.
     var isEnforced: Bool { record.change?.schema.judgesChangesBySurvey ?? true }
 
     var hasDifferences: Bool { surveys.contains { !$0.counted.differences.isEmpty } }
@@ -71,10 +65,9 @@ struct JudgedCase {
     /// seen to cause it, the reboot is not blamed.
     func isDueToBoot(_ objection: Objection) -> Bool {
         guard record.hasRestarted, destructiveJobs.isEmpty else { return false }
-        // The lab was rebooted before the last survey, and no job was seen to damage data. So if that survey fails a
-        // change, the reboot is the likely cause.
+        // No job was seen to damage data. So if the last survey fails a change, the reboot is the likely cause.
         if isChange { return objection.result == .failed }
-        // `.notSeen` means that the survey could not compare an item. That does not show that the reboot did any harm.
+        // An item that could not be compared does not show that the reboot did any harm.
         return objection.cause != .notSeen
     }
 }
@@ -84,7 +77,5 @@ extension Objection {
     var finding: String { explanation.lines.joined(separator: "; ") }
 
     /// Whether the objection comes from a phase that runs after the health checks and the ledger check.
-    ///
-    /// These later phases check the survey, the backups, the login, the reboot and the answers of the services.
     var isOfLaterPhase: Bool { [.survey, .backup, .login, .restart, .answers].contains(cause) }
 }

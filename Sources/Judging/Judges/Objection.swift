@@ -31,16 +31,9 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     ///
     /// It is shown if the case has restored a real backup, because the output may then contain production's data.
     var withoutOutput: Explanation?
-    /// The wait that timed out.
-    ///
-    /// It is set only if the timeout is the only thing that went wrong.
+    /// The wait that timed out, if that timeout is the only thing that went wrong.
     package private(set) var wait: Wait?
 
-    /// Returns an objection that fails the case.
-    ///
-    /// - Parameters:
-    ///   - withoutOutput: A version of the explanation that quotes no output of the lab.
-    ///   - wait: The wait that timed out, if that timeout is the only thing that went wrong.
     package static func failed(
         _ cause: Verdict.Cause, _ explanation: Explanation, withoutOutput: Explanation? = nil,
         after wait: Wait? = nil
@@ -49,9 +42,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
             result: .failed, cause: cause, explanation: explanation, withoutOutput: withoutOutput, wait: wait)
     }
 
-    /// Returns an objection that makes the case unproven.
-    ///
-    /// - Parameter next: Advice on what to do next. It is used if the explanation has no advice of its own.
+    /// The advice `next` is used only if the explanation has no advice of its own.
     package static func unproven(_ cause: Verdict.Cause, _ explanation: Explanation, next: String? = nil)
         -> Self
     {

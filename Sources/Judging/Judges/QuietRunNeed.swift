@@ -3,8 +3,7 @@ import Surveys
 
 /// Says which quiet run a case needs next.
 ///
-/// A quiet run is a run of the lab without a fault. It explains a difference between two surveys if the same data
-/// also changes there. Quiet runs are slow, so they are cached, and similar cases share them.
+/// Quiet runs are slow, so they are cached, and similar cases share them.
 ///
 /// The choice depends only on the case's record. The cache, other cases and the host affect how long the quiet
 /// run takes, but not which run is chosen.
@@ -37,8 +36,7 @@ package struct QuietRunNeed: Sendable {
             // No further quiet run can be made for this survey. So a difference that is still unexplained keeps the
             // case from passing, and quiet runs for later surveys would be wasted.
             guard compared.counted.differences.isEmpty else { return nil }
-            // This survey has no difference that fails the case, so the case is at worst unproven so far. A later
-            // survey may still fail it, so the loop continues.
+            // The case is at worst unproven so far, but a later survey may still fail it.
             isAlreadyUnproven = true
         }
         return nil
@@ -58,14 +56,11 @@ private struct ComparedReading {
     private let rules: RecoveryRules
     private let index: Int
     private let reading: SurveyRecord.Reading
-    /// All findings of the comparison, whatever the manifest's `schema` is.
+    /// The findings under the rules of the newest schema.
     let all: SurveyComparison
-    /// The findings by which this case is judged.
-    ///
-    /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
+    /// The findings under the rules of this case's schema.
     let counted: SurveyComparison
 
-    /// Compares the survey at `index` in `survey.readings` with the survey from before the fault or the change.
     init(at index: Int, of survey: SurveyRecord, in record: CaseRecord, by rules: RecoveryRules) {
         self.record = record
         self.survey = survey
@@ -84,10 +79,9 @@ private struct ComparedReading {
         isUnproven ? !all.differences.isEmpty : all.hasFindings
     }
 
-    /// Whether the case fails no matter what a quiet run shows.
     var failsDespiteQuietRuns: Bool {
-        // A quiet run cannot excuse a clear loss (`isFinal`). It also cannot excuse a difference in data that was
-        // restored from a backup, because a quiet run does not have that data.
+        // A quiet run cannot excuse a clear loss. It also cannot excuse a difference in data that was restored from
+        // a backup, because a quiet run does not have that data.
         let hasUnexplainableDifference = counted.differences.contains { difference in
             difference.isFinal(named: survey.named) || survey.restored?.has(difference.item) == true
         }
@@ -98,14 +92,10 @@ private struct ComparedReading {
         return counted.differences.contains(where: \.isCertain)
     }
 
-    /// The next quiet run that may explain the differences in this survey.
-    ///
-    /// A case tries a fixed list of plans in order, and may then repeat the last one. The value is nil if all of that
-    /// is done, or if the latest quiet run ended with an error.
+    /// Nil if the case has tried all plans and needs no repetition, or if the latest quiet run ended with an error.
     var nextNeed: QuietRunNeed? {
         let casePlan = planLikeTheCase
         let simplestPlan = QuietRun.Plan.plain(restarts: casePlan.restarts)
-        // The `stages` of a plan are the shorter runs that it includes, and the plan itself.
         let plansInOrder = simplestPlan.stages + casePlan.stages
         let usedRuns = survey.quietRuns(for: reading.after, at: index)
         let usedPlans = usedRuns.map(\.plan)
@@ -119,10 +109,6 @@ private struct ComparedReading {
         return QuietRunNeed(reading: index, next: nextPlan, goal: casePlan)
     }
 
-    /// The plan for a quiet run that imitates this case as closely as possible.
-    ///
-    /// If the case took a backup, sent HTTP requests or restarted machines, the quiet run does so too. It also lasts
-    /// about as long as the case.
     private var planLikeTheCase: QuietRun.Plan {
         // After a change, the lab is surveyed (index 0), runs its backup jobs, and is surveyed again (index 1).
         let followsJobsOfChange = record.change != nil && index > 0
@@ -133,11 +119,9 @@ private struct ComparedReading {
             seconds: QuietRun.Plan.length(covering: reading.length))
     }
 
-    /// Whether to repeat a quiet run, because the earlier runs may have missed something that changes by itself.
+    /// Earlier runs with the same plan may have missed something that changes by itself.
     ///
     /// For example, a job that starts at a fixed time may have run during the case, but not during the quiet run.
-    ///
-    /// - Parameter earlierRuns: The quiet runs with the same plan that the case has already used.
     private func needsFreshRun(after earlierRuns: [QuietRun]) -> Bool {
         let canDifferencesFailCase = rules.schema.judgesBySurvey
         guard canDifferencesFailCase else { return false }
@@ -145,10 +129,9 @@ private struct ComparedReading {
         return mayDataHaveChangedByItself && !areEnough(earlierRuns)
     }
 
-    /// Whether these quiet runs, which all have the same plan, are enough to judge the case.
+    /// One run can miss something that changes only now and then, so two runs with the same plan are needed.
     ///
-    /// One run can miss something that changes only now and then, so two runs are needed. For a change, a person is
-    /// waiting for the verdict. So one run is enough there, if it was just made and is not from the cache.
+    /// For a change, a person is waiting for the verdict. So one run is enough there, if it is not from the cache.
     private func areEnough(_ runs: [QuietRun]) -> Bool {
         let isChange = record.change != nil
         let hasUncachedRun = runs.contains { $0.isFresh == true }

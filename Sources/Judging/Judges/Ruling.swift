@@ -2,9 +2,7 @@ import DrillManifest
 package import Evidence
 import Surveys
 
-/// Makes the verdict on a case.
-///
-/// No other code chooses a result.
+/// Makes the verdict on a case; no other code chooses a result.
 ///
 /// A case fails if any objection fails it. It is unproven if it has only other objections, and passes if it has
 /// none. The only input is the case's record: the ruling reads no lab, no cache and no clock.
@@ -18,9 +16,6 @@ package enum Ruling {
         ]
     }
 
-    /// Judges the record of a case, and returns the verdict.
-    ///
-    /// The case can be a drill, an applied change, or a test that the lab is still like production.
     package static func verdict(on record: CaseRecord) -> Verdict {
         if let section = GateSection(record) { return section.verdict }
         var verdict = record.draft
@@ -51,7 +46,6 @@ package enum Ruling {
         return record.host.excusing(prefixed, ofDrill: record.isDrill)
     }
 
-    /// Gives the verdict the result, the cause and the explanation of an objection.
     private static func decide(_ verdict: inout Verdict, by objection: Objection) {
         verdict.result = objection.result
         verdict.cause = objection.cause
@@ -59,7 +53,6 @@ package enum Ruling {
         verdict.survey?.factsInReason = objection.listedFacts
     }
 
-    /// Sets the result to `passed`, and says why the case has passed.
     private static func markAsPassed(_ verdict: inout Verdict, of record: CaseRecord) {
         let words =
             record.isDrill ? CourseCheck.success(of: verdict, in: record) : ListCheck.success(of: verdict)
@@ -83,13 +76,12 @@ package enum Ruling {
         guard !record.isDrill else { return false }
         if ServicesCheck.failsChange(record) { return true }
         var verdict = record.draft
-        // This adds the checks of the outage and of the ledger to `verdict.checks`. Its result is not needed.
+        // Only the checks that this adds to the verdict are needed.
         _ = ListCheck.objections(to: record, filling: &verdict)
         let checksSoFar = verdict.checks ?? []
         return checksSoFar.contains { check in !check.holds } || WorkloadCheck.hasFailed(record)
     }
 
-    /// Returns the first failure that the data check or the boot check finds in the record so far, or nil.
     package static func failedSurvey(in record: CaseRecord) -> Objection? {
         let judged = JudgedCase(record)
         var discardedVerdict = record.draft
@@ -100,30 +92,21 @@ package enum Ruling {
         return results.flatMap(\.objections).first { $0.result == .failed }
     }
 
-    /// Runs all checks, and returns their objections with the most useful first.
-    ///
-    /// The checks also add their reports, notes and warnings to `verdict`.
     private static func objections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection] {
         if let change = ChangeCheck(judged) {
             change.fill(&verdict)
             let objections = commonObjections(to: judged, filling: &verdict)
             change.orderWarnings(in: &verdict)
-            // Some cases apply the change and then revert it. If such a case fails, its failures also say that a
-            // restore is the only way back.
             let objectionsWithAdvice = change.namingWayBack(in: objections, of: verdict)
             return objectionsWithAdvice
         }
         let objections = commonObjections(to: judged, filling: &verdict)
         guard judged.record.isDrill else { return objections }
         noteFailureBesidesSurvey(among: objections, in: &verdict)
-        // Only a drill runs a section of the runbook. `CourseCheck` asks whether the section recovered the lab in time.
         let objectionsToSection = CourseCheck.objections(to: judged.record)
         return objections + objectionsToSection
     }
 
-    /// Runs the checks that every kind of case gets, and returns their objections with the most useful first.
-    ///
-    /// If the case has restored a real backup, any text that could quote production's data is removed.
     private static func commonObjections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection]
     {
         let unranked = runChecks(on: judged, filling: &verdict)
@@ -133,20 +116,15 @@ package enum Ruling {
         return withheld(objections, of: judged, filling: &verdict)
     }
 
-    /// Adds a note about a second failure, such as lost writes, if the main failure is a difference between the
-    /// surveys.
+    /// A case can fail a second time, because it continues after it finds a difference between the surveys.
     ///
-    /// A case continues after it finds a difference, because a quiet run may later show that the difference is
-    /// harmless. So the case can fail a second time.
+    /// It continues because a quiet run may later show that the difference is harmless.
     private static func noteFailureBesidesSurvey(among objections: [Objection], in verdict: inout Verdict) {
         guard objections.gravest?.cause == .survey else { return }
         let otherFailure = objections.first { $0.result == .failed && $0.cause != .survey }
         if let otherFailure { verdict.note("Also, \(otherFailure.reason).") }
     }
 
-    /// Adds each check to the verdict, and returns the objections that decide the result.
-    ///
-    /// A manifest with `schema: 3` or lower is not judged by the newest checks. Their objections become warnings.
     private static func runChecks(on judged: JudgedCase, filling verdict: inout Verdict) -> [Objection] {
         let results = checks.map { check in check.result(of: judged, filling: &verdict) }
         for entry in results.compactMap(\.entry) { verdict.add(entry) }
@@ -166,11 +144,9 @@ package enum Ruling {
     /// So this cause must mean that nothing else is wrong.
     private static func ranked(_ objections: [Objection], in judged: JudgedCase) -> [Objection] {
         let isLossCertain = isDataLossCertain(in: judged)
-        /// Returns the sort position of an objection: 0 is first, and 3 is last.
         func rank(_ objection: Objection) -> Int {
             switch objection.cause {
             case .answers: 0
-            // Data may only seem lost because its server is down. It then gets no priority.
             case .survey: isLossCertain ? 0 : 1
             case .notSeen: 2
             case .notApplied: 3
@@ -180,8 +156,6 @@ package enum Ruling {
         return objections.sorted { rank($0) < rank($1) }
     }
 
-    /// Whether data that is missing from the survey is really lost.
-    ///
     /// If a change has left a database server down, the survey cannot read its data, which then only seems to be lost.
     private static func isDataLossCertain(in judged: JudgedCase) -> Bool {
         let mayHaveLeftServerDown = judged.isChange && !judged.record.holds
@@ -194,10 +168,6 @@ package enum Ruling {
         return (areServersAsBefore && hasFewerRowsOrFiles) || hasLossOutsideServers
     }
 
-    /// Removes the output of the lab's programs from the objections and from the verdict.
-    ///
-    /// It is used after a real backup was restored into the lab. The output could then contain private data of
-    /// production.
     private static func withheld(_ all: [Objection], of judged: JudgedCase, filling verdict: inout Verdict)
         -> [Objection]
     {
@@ -206,8 +176,7 @@ package enum Ruling {
             return change.objections(among: all, filling: &verdict)
         }
         verdict.checks = verdict.checks?.map { check in
-            // A failed check repeats its objection's `finding`, which may quote private data. Give the check the
-            // version of that text without the private data.
+            // A failed check repeats the text of its objection, which may quote private data.
             let objection = all.first { objection in objection.finding == check.seen }
             guard let objection else { return check }
             let safeText = objection.withheld.finding
@@ -216,18 +185,13 @@ package enum Ruling {
         return all.map(\.withheld)
     }
 
-    /// Reports the unused entries of `mayDiffer`, which is the user's list of allowed differences.
-    ///
-    /// An unused entry should be removed, because it could hide a real loss later.
-    ///
-    /// - Parameter usedEntries: The entries that have allowed a difference in one of the checks.
+    /// An unused entry of `mayDiffer` should be removed, because it could hide a real loss later.
     private static func nameUnusedDeclarations(
         besides usedEntries: [String], of judged: JudgedCase, in verdict: inout Verdict
     ) {
         guard let rules = judged.record.rules, rules.schema.judgesBySurvey, !judged.surveys.isEmpty else {
             return
         }
-        // The review of an OpenTofu plan runs earlier, and saves the entries that it has used in the draft verdict.
         let usedByOpenTofuPlans = judged.record.draft.change?.mayDiffer ?? []
         let unusedEntries = rules.mayDiffer.filter {
             !usedEntries.contains($0) && !usedByOpenTofuPlans.contains($0)
@@ -238,8 +202,7 @@ package enum Ruling {
             }
             return
         }
-        // Warn about unused `mayDiffer` entries only after a normal, complete run. In any other run, even a needed
-        // entry can match nothing.
+        // In a variant or an incomplete run, even a needed entry can match nothing.
         let isMainCase = verdict.badNight == nil
         guard isMainCase, wasComparedInFull(judged) else { return }
         for entry in unusedEntries {
@@ -249,15 +212,12 @@ package enum Ruling {
         }
     }
 
-    /// Whether the case ran to its end, and its surveys compared the lab's data without finding a difference.
     private static func wasComparedInFull(_ judged: JudgedCase) -> Bool {
         let hasRunToItsEnd = judged.record.ending == nil
         return hasRunToItsEnd && judged.record.surveysData && !judged.hasDifferences
     }
 
-    /// Records the step after which the operator began the section again from step 1.
-    ///
-    /// This happens only in a bad night. If the operator began again several times, nothing is recorded.
+    /// If the operator began the section again several times, nothing is recorded.
     private static func recordStepOfStartingOver(in verdict: inout Verdict, of record: CaseRecord) {
         let stepsBeforeRestarts = record.section.breaks
         if stepsBeforeRestarts.count == 1 { verdict.badNight?.afterStep = stepsBeforeRestarts[0] }
@@ -266,8 +226,6 @@ package enum Ruling {
 
 extension CaseRecord.Section {
     /// Returns the words that begin the reason of a bad night, such as `started over after step 2 (line 14): `.
-    ///
-    /// A bad night is a harder variant of a case. For any other case, the text is empty.
     fileprivate func prefix(for night: Verdict.BadNight?) -> String {
         guard let night else { return "" }
         guard let step = night.afterStep else { return night.variant + ": " }

@@ -31,9 +31,7 @@ struct Approval {
         return Approval(files: paths, digest: digestForUser, subject: digestToSign)
     }
 
-    /// Returns text that describes the git state of some files, as input for the digest that an approval signs.
-    ///
-    /// The text includes the files' history, so that an approval cannot be reused after the change has been merged.
+    /// The history is included, so that an approval cannot be reused after the change has been merged.
     private static func modesAndHistory(of paths: [String], in member: LabRepositories.Member) throws
         -> [String]
     {

@@ -6,8 +6,6 @@ import Foundation
 extension EvidenceBranch {
     /// Commits an evidence folder to the branch; returns false if the folder has no records or is already committed.
     ///
-    /// The folder's records form hash-linked lists, called chains. Only the files that a chain lists are committed.
-    ///
     /// - Parameter screen: Receives the files that are new to the branch, and throws if they must not be committed.
     /// - Throws: ``GateError`` if the evidence does not verify, or if a drill is writing to the folder. It also throws
     ///   if the evidence may contain data from a backup of production.
@@ -33,20 +31,14 @@ extension EvidenceBranch {
         return true
     }
 
-    /// Returns the chains (lists of records) that exist in an evidence folder: one for verdicts, and one for controls.
     private static func chains(in store: EvidenceStore) -> [Chain] {
         let possibleChains: [Chain] = [(store, ""), (store.mutations, "mutations/")]
         return possibleChains.filter(\.store.hasChain)
     }
 
-    /// Finds the earlier commits of one evidence folder, and returns their signatures (seals), the newest first.
-    ///
-    /// - Parameters:
-    ///   - heads: A summary of the folder's records. It is used here only to identify the folder.
-    ///   - keys: The trusted keys. Commits that other keys have signed are ignored.
+    /// Returns the seals of the earlier commits of one evidence folder, the newest first.
     private func seals(ofFolderWith heads: [ChainHead], by keys: Set<PublicKey>) -> [EvidenceSeal] {
-        // An evidence folder has up to two logs, for verdicts and for controls. The id (`trail`) of its first log
-        // serves as the id of the folder.
+        // The id of a folder's first chain serves as the id of the folder.
         let folderID = heads.first?.trail
         return seals(by: keys).filter { $0.heads.first?.trail == folderID }
     }
@@ -64,13 +56,7 @@ extension EvidenceBranch {
         }
     }
 
-    /// Adds a signed commit which records that a person has approved some changed files.
-    ///
-    /// - Parameters:
-    ///   - digest: The digest of the approved files.
-    ///   - files: Their paths, for the commit message.
-    ///   - key: The key that signs the new commit.
-    ///   - keys: The keys whose earlier commits are trusted.
+    /// Adds a signed commit which records that a person has approved the digest of some changed files.
     func approve(
         _ digest: String, of files: [String], signedBy key: SigningKey, trusting keys: Set<PublicKey>
     ) throws {
@@ -93,9 +79,6 @@ extension EvidenceBranch {
     /// A list of evidence records, and its subfolder: `""` for verdicts, or `mutations/` for controls.
     private typealias Chain = (store: EvidenceStore, folder: String)
 
-    /// Verifies the chains (lists of records) of an evidence folder.
-    ///
-    /// - Returns: The paths of the recorded files, and the current end of each chain.
     private static func verify(_ chains: [Chain], of store: EvidenceStore) throws
         -> (paths: [String], heads: [ChainHead])
     {
@@ -112,16 +95,12 @@ extension EvidenceBranch {
         return (paths, heads)
     }
 
-    /// Returns those of `paths` that an earlier commit does not contain.
-    ///
-    /// - Parameter seal: The signed description of that commit. If it is nil, all paths are returned.
     private func pathsNotCommitted(_ paths: [String], by seal: EvidenceSeal?) throws -> [String] {
         guard let seal else { return paths }
         let committed = Set(try repository.files(at: seal.tree).map(\.path))
         return paths.filter { !committed.contains($0) }
     }
 
-    /// Stores some files of a folder as a git tree, and returns the tree's id.
     private func writeTree(of paths: [String], in folder: URL) throws -> String {
         let blobIDs = try writeBlobs(of: paths, in: folder)
         // Git builds a tree from an index. A temporary one leaves the user's index as it is.
@@ -143,11 +122,7 @@ extension EvidenceBranch {
         return ids.split(separator: "\n")
     }
 
-    /// Adds a commit to the local branch, with a signature (the seal) as the last line of its message.
-    ///
-    /// - Parameters:
-    ///   - heads: A summary of the evidence in the commit: for each log, the number of records and the last one's hash.
-    ///   - approval: The digest of changed files that a person has approved; nil for a commit that adds evidence.
+    /// Adds a sealed commit to the local branch; `approval` is nil for a commit that adds evidence.
     private func commit(
         _ subject: String, tree: String, heads: [ChainHead], approval: String?, signedBy key: SigningKey
     ) throws {

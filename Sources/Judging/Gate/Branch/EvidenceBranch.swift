@@ -8,7 +8,6 @@ import Foundation
 /// (``EvidenceSeal``): a signature of the commit's files and parents. The gate reads every sealed commit in the history
 /// and ignores all other commits. So a new commit cannot remove evidence, and a merge commit needs no signature.
 struct EvidenceBranch {
-    /// The signed description of one commit (its seal), with the key that signed it.
     private typealias SignedSeal = (seal: EvidenceSeal, signer: PublicKey)
 
     static let name = "drill-evidence"
@@ -18,12 +17,10 @@ struct EvidenceBranch {
     let branches: Branches
     /// The newest commits of the local and the remote branch; only one commit if one branch contains the other.
     let tips: [String]
-    /// The valid commit signatures (seals) in the branch's history, the newest first.
+    /// The valid seals in the branch's history, the newest first.
     private let signedSeals: [SignedSeal]
 
-    /// Reads the local and the remote evidence branch, with the signatures (seals) of their commits.
-    ///
-    /// - Throws: ``GateError`` if the repository is a shallow clone that lacks some of their commits.
+    /// Reads the local and the remote branch, and throws if a shallow clone lacks some of their commits.
     static func read(from repository: Repository) throws -> EvidenceBranch {
         let branches = try Branches(in: repository.path)
         let localTip = branches.commits[reference]
@@ -39,7 +36,6 @@ struct EvidenceBranch {
         return EvidenceBranch(repository: repository, branches: branches, tips: tips, signedSeals: seals)
     }
 
-    /// Throws if a shallow clone has cut off the history of some commits.
     private static func requireCompleteHistory(of tips: [String], in repository: Repository) throws {
         for root in try repository.outputLines(["rev-list", "--max-parents=0"] + tips + ["--"]) {
             // In a shallow clone, the oldest commits seem to have no parent. But their raw text still names one.
@@ -50,7 +46,6 @@ struct EvidenceBranch {
         }
     }
 
-    /// Reads the valid signatures (seals) of all commits in the history of these commits, the newest first.
     private static func readSeals(from tips: [String], in repository: Repository) throws -> [SignedSeal] {
         // For each commit, git prints its tree and parents, then its message, and then a zero byte.
         let log = try repository.output(
@@ -60,7 +55,7 @@ struct EvidenceBranch {
         }
     }
 
-    /// Reads the signature (seal) that ends a commit's message; nil if it is missing or is for another commit.
+    /// Reads the seal that ends a commit's message; nil if it is missing or is for another commit.
     ///
     /// - Parameter record: A line `commit ID`, a line `TREE PARENT...`, and then the commit message.
     private static func signedSeal(inLogRecord record: String) -> SignedSeal? {
@@ -76,7 +71,7 @@ struct EvidenceBranch {
         return (seal, signer)
     }
 
-    /// Returns the commit signatures (seals) on this branch that were made with one of these keys, the newest first.
+    /// Returns the seals that were made with one of these keys, the newest first.
     func seals(by keys: Set<PublicKey>) -> [EvidenceSeal] {
         signedSeals.filter { keys.contains($0.signer) }.map(\.seal)
     }
@@ -95,9 +90,7 @@ struct EvidenceBranch {
         if isShallow { throw Self.shallowCloneError(repository) }
     }
 
-    /// Whether `git fetch` gets the evidence branch from a remote.
-    ///
-    /// The git setting `remote.NAME.fetch` says which branches are fetched. If it is not set, the answer is true.
+    /// True also if the remote has no refspec.
     private func isFetched(from remote: String) -> Bool {
         let refspecs = (try? repository.outputLines(["config", "--get-all", "remote.\(remote).fetch"])) ?? []
         guard !refspecs.isEmpty else { return true }
@@ -112,7 +105,6 @@ struct EvidenceBranch {
         GateError("\(repository.path) is a shallow clone; to fix that, run there: git fetch --unshallow")
     }
 
-    /// Whether any of these keys has approved a digest within the given number of days before `now`.
     func approves(_ digest: String, by keys: Set<PublicKey>, withinDays days: Int, of now: Date) -> Bool {
         let maxAge = Double(days) * 86_400
         return seals(by: keys).contains { seal in
@@ -121,7 +113,6 @@ struct EvidenceBranch {
         }
     }
 
-    /// Copies the files of one commit into a folder; `seal` is the signed description of that commit.
     func unpack(_ seal: EvidenceSeal, into folder: URL) throws {
         // A misleading path, such as one with `..`, is skipped, because it could lead out of the folder.
         let files = try repository.regularFiles(at: seal.tree).filter { PathProblem.of($0.path) == nil }

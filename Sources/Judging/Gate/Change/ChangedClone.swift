@@ -21,8 +21,7 @@ struct ChangedClone: Sendable {
         let changed = lab.changed
         let project = lab.project
         let namesByProfile = names(of: changed.repository, among: clones)
-        // A profile that copies a repository into its lab ("seeds" it) gives the copy a name, such as `webapp`. If the
-        // profiles use different names, take the alphabetically first. If there is no name, no profile seeds it.
+        // If the profiles use different names for the clone, take the alphabetically first.
         guard let name = namesByProfile.values.min() else {
             throw GateError(
                 "no profile in \(project.baseName) of \(project.repository.path) seeds \(changed.repository.path); "
@@ -39,8 +38,6 @@ struct ChangedClone: Sendable {
     }
 
     /// Returns the name under which each profile uses `repository`, such as `["cluster": "webapp"]`.
-    ///
-    /// Profiles that do not use the repository are left out.
     private static func names(of repository: Repository, among clones: LabRepositories.ClonesByProfile)
         -> [String: String]
     {
@@ -49,10 +46,7 @@ struct ChangedClone: Sendable {
         }
     }
 
-    /// Finds out which files a profile's drills depend on, when the change is in a second repository such as an app's.
-    ///
-    /// The profile's own repository is read at its base commit. The second repository is read at `commit`, and is
-    /// treated as a subfolder of the profile, such as `clones/webapp/`.
+    /// The project is read at its base, and the clone at `commit` as a subfolder of the profile.
     private static func outline(
         of profile: String, in lab: LabRepositories, cloneAt commit: String, below pathPrefix: String
     ) throws -> ProfileOutline {
@@ -70,7 +64,6 @@ struct ChangedClone: Sendable {
         }
     }
 
-    /// Removes ``pathPrefix`` from a path, which gives the file's path inside the clone.
     func pathInClone(of path: String) -> String { String(path.dropFirst(pathPrefix.count)) }
 
     /// Whether a profile uses this file to judge its lab, for example as the script of a probe.

@@ -19,9 +19,7 @@ struct ChangedFile: Sendable, Equatable {
     /// The line numbers of the added lines in the new file, counted from 1.
     var addedAt: [Int] = []
 
-    /// Whether the change deletes the file.
     var isDeleted = false
-    /// Whether the change creates the file.
     var isNew = false
 
     /// Why the gate refuses this type of file, such as a symbolic link; nil for a regular file.

@@ -9,7 +9,6 @@ struct Classification: Sendable, Equatable {
         let why: String
     }
 
-    /// A rule with its compiled `content` expression.
     private typealias CompiledRule = (rule: Rules.Rule, expression: Regex<AnyRegexOutput>?)
 
     /// The classes that each file touches, in the order of the files and rules.
@@ -21,10 +20,7 @@ struct Classification: Sendable, Equatable {
     /// For each changed path, the profiles that own it; empty for a file that all profiles share.
     private var owners: [String: Set<String>] = [:]
 
-    /// Matches each changed file against the gate's rules.
-    ///
-    /// `drillctl map update` writes the latest results into `RECOVERY_MAP.md`. Such an edit alone needs no drill, so it
-    /// is ignored.
+    /// An edit that `drillctl map update` has written needs no drill, so it is ignored.
     init(of change: ChangeDiff, by configuration: GateConfiguration) {
         // The expressions are compiled here, so that they are not compiled again for each file.
         let rules = configuration.rules.rules.map { (rule: $0, expression: $0.expression) }
@@ -34,7 +30,6 @@ struct Classification: Sendable, Equatable {
         }
     }
 
-    /// The classes that the change touches.
     var classes: Set<ChangeClass> { Set(touches.map(\.changeClass)) }
 
     /// Returns the profiles to which the changed files of this class belong.
@@ -50,7 +45,6 @@ struct Classification: Sendable, Equatable {
         touches.contains { $0.changeClass == changeClass && owners[$0.path, default: []].isEmpty }
     }
 
-    /// Records a file's change classes, whether it needs a person's approval, and any reason to refuse it.
     private mutating func classify(
         _ file: ChangedFile, by rules: [CompiledRule], of configuration: GateConfiguration
     ) {
@@ -63,7 +57,6 @@ struct Classification: Sendable, Equatable {
         let matchingRules = Self.rules(rulesForPath, matchingContentOf: file)
         addClasses(of: path, from: matchingRules, under: configuration)
 
-        // `judgesChanges` is true for a file that controls the gate, CI or a drill's checks.
         let needsApproval =
             matchingRules.contains(where: \.needsApproval) || configuration.judgesChanges(path)
         if needsApproval, !pathsToApprove.contains(path) { pathsToApprove.append(path) }
@@ -76,24 +69,19 @@ struct Classification: Sendable, Equatable {
         refuseIfUnsearchable(file, by: rulesForPath)
     }
 
-    /// Records the change classes that the matching rules give to a file.
-    ///
-    /// A rule may call a file harmless, so that it needs no drill. That is overruled if a verdict depends on the file.
+    /// A rule that calls a file harmless is overruled if a verdict depends on the file.
     private mutating func addClasses(
         of path: String, from matchingRules: [Rules.Rule], under configuration: GateConfiguration
     ) {
         for rule in matchingRules { addTouches(of: rule.classes, path: path, why: rule.why) }
         if Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) {
-            // Editing this file makes earlier verdicts outdated, so it is not harmless. A playbook might read it (class
-            // `ansible`), and so might the runbook (class `recovery`).
+            // A playbook might read this file, and so might the runbook.
             addTouches(
                 of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")
         }
     }
 
-    /// Refuses a file if a rule must search its content, but the file is binary or in Git LFS.
-    ///
-    /// The class of such a file is unknown, so it gets all classes. A deleted file is not refused.
+    /// A binary file or a file in Git LFS cannot be searched, so its class is unknown and it gets all classes.
     private mutating func refuseIfUnsearchable(_ file: ChangedFile, by rulesForPath: [CompiledRule]) {
         let hasContentRule = rulesForPath.contains { $0.rule.content != nil }
         guard hasContentRule, file.isContentHidden, !file.isDeleted else { return }
@@ -101,9 +89,6 @@ struct Classification: Sendable, Equatable {
         addTouches(of: ChangeClass.allCases, path: file.path, why: "cannot be seen")
     }
 
-    /// Keeps the rules that apply to the file's text.
-    ///
-    /// A rule's `content` is a regular expression that must match a line of the file. A rule without it always applies.
     private static func rules(_ rules: [CompiledRule], matchingContentOf file: ChangedFile) -> [Rules.Rule] {
         let matching = rules.filter { rule, expression in
             rule.content == nil || file.contains(expression, includingUnchangedLines: rule.readsWholeFile)
@@ -111,9 +96,6 @@ struct Classification: Sendable, Equatable {
         return matching.map(\.rule)
     }
 
-    /// Whether the rules say that a file is harmless, which means that it needs no drill.
-    ///
-    /// Only rules that match by path alone count. There must be at least one, and all must say `harmless: true`.
     private static func declareHarmless(_ rules: [Rules.Rule]) -> Bool {
         let pathRules = rules.filter { $0.content == nil }
         return !pathRules.isEmpty && pathRules.allSatisfy(\.isHarmless)
@@ -128,7 +110,6 @@ struct Classification: Sendable, Equatable {
 }
 
 extension ChangedFile {
-    /// Whether an expression matches a removed or added line, or optionally an unchanged line.
     fileprivate func contains(_ expression: Regex<AnyRegexOutput>?, includingUnchangedLines: Bool) -> Bool {
         guard let expression else { return false }
         let lines = removed + added + (includingUnchangedLines ? unchanged : [])

@@ -28,7 +28,6 @@ struct DiffReader {
         return files
     }
 
-    /// Reads the part of the diff that describes one file.
     private mutating func file() throws(GateError) -> ChangedFile {
         guard let bothPaths = take("diff --git ") else { throw notUnderstood("expected a file header") }
         var file = ChangedFile(path: "")
@@ -93,7 +92,6 @@ struct DiffReader {
         return true
     }
 
-    /// Consumes the current line if it has this prefix, and returns the rest of it; nil otherwise.
     private mutating func take(_ prefix: String) -> Substring? {
         guard let line, line.hasPrefix(prefix) else { return nil }
         next += 1
@@ -125,7 +123,6 @@ struct DiffReader {
         while line?.hasPrefix("\\") == true { next += 1 }
     }
 
-    /// Reads one line of a hunk, and advances the position in the old file, in the new file, or in both.
     private mutating func readHunkLine(
         into file: inout ChangedFile, old: inout HunkCursor, new: inout HunkCursor
     ) throws(GateError) {

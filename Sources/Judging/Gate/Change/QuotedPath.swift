@@ -1,6 +1,5 @@
 /// Reads paths as git writes them: plain, or in quotes with C escapes.
 enum QuotedPath {
-    /// Reads a text that consists of one path.
     static func parse(_ text: Substring) throws(GateError) -> String {
         guard text.first == "\"" else { return String(text) }
         let (path, rest) = try quoted(text)
@@ -19,7 +18,7 @@ enum QuotedPath {
         return path
     }
 
-    /// Reads the path from `"a/PATH" "b/PATH"`; nil if the text does not name the same path twice.
+    /// Nil if the text does not name the same path twice.
     private static func repeatedQuotedPath(in text: Substring) throws(GateError) -> String? {
         let (first, rest) = try quoted(text)
         guard rest.first == " ", first.hasPrefix("a/") else { return nil }
@@ -29,10 +28,9 @@ enum QuotedPath {
         return String(path)
     }
 
-    /// Reads the path from `a/PATH b/PATH` without quotes; nil if the text does not name the same path twice.
     private static func repeatedPlainPath(in text: Substring) -> String? {
-        // The text should be `a/PATH b/PATH`. PATH may contain spaces, so the text cannot be split at a space. But PATH
-        // appears twice, so its length can be computed from the length of the text.
+        // The path may contain spaces, so the text cannot be split at a space. But the path appears twice, so its
+        // length follows from the length of the text.
         let bytes = Array(text.utf8)
         let length = (bytes.count - "a/ b/".utf8.count) / 2
         guard length > 0 else { return nil }
@@ -42,7 +40,6 @@ enum QuotedPath {
         return String(decoding: path, as: UTF8.self)
     }
 
-    /// The byte for each escape, by the character after the backslash; for example, `n` gives 10, the line feed.
     private static let escapes: [UInt8: UInt8] = [
         UInt8(ascii: "a"): 7, UInt8(ascii: "b"): 8, UInt8(ascii: "t"): 9, UInt8(ascii: "n"): 10,
         UInt8(ascii: "v"): 11, UInt8(ascii: "f"): 12, UInt8(ascii: "r"): 13, UInt8(ascii: "\""): 34,
@@ -72,9 +69,7 @@ enum QuotedPath {
         throw notAPath  // The closing quote is missing.
     }
 
-    /// Decodes the escape whose backslash is at an index, such as `\n` or the octal `\303`; nil if it is invalid.
-    ///
-    /// - Returns: The byte that the escape stands for, and the escape's length including its backslash.
+    /// Decodes an escape such as `\n` or the octal `\303`, whose length includes the backslash; nil if it is invalid.
     private static func escape(at index: Int, in bytes: [UInt8]) -> (byte: UInt8, length: Int)? {
         let afterBackslash = bytes[(index + 1)...]
         if let letter = afterBackslash.first, let byte = escapes[letter] { return (byte: byte, length: 2) }

@@ -9,10 +9,8 @@ struct ApplicableConfiguration {
     /// The keys whose evidence counts.
     let keys: Set<PublicKey>
     let clones: LabRepositories.ClonesByProfile
-    /// Whether the change has files that need approval, and a person has approved them.
     let areFilesApproved: Bool
 
-    /// Takes the configuration from the change if its files are approved, and otherwise from the base.
     static func choose(for change: ProposedChange, areFilesApproved: Bool) throws -> ApplicableConfiguration {
         let project = change.lab.project
         let commit = areFilesApproved ? project.head : project.base

@@ -17,9 +17,7 @@ struct GateBuilder {
     private var head: String { lab.project.head }
     private var configuration: GateConfiguration { applicable.configuration }
 
-    /// Whether evidence must be signed.
-    ///
-    /// `--run` and `--approve` require that as soon as the project has a trusted key.
+    /// `--run` and `--approve` require signed evidence as soon as the project has a trusted key.
     private var requiresSignature: Bool {
         request.requiresSignature || (request.isForRun && !applicable.keys.isEmpty)
     }
@@ -35,10 +33,8 @@ struct GateBuilder {
             prefersBranch: requiresSignature && !request.isForRun)
     }
 
-    /// Verifies the evidence, and returns a gate that is ready to decide.
     func makeGate(reading source: EvidenceSource) throws -> PromotionGate {
         let evidence = try verify(source)
-        // Materials are a drill's inputs, such as playbooks. A verdict counts only while their digests stay the same.
         let profileMaterials = try materialsByProfile()
         let rowMaterials = try RowMaterials(in: project, at: head, profileMaterials: profileMaterials)
         var gate = PromotionGate(
@@ -59,9 +55,6 @@ struct GateBuilder {
         return gate
     }
 
-    /// Verifies the hashes and signatures of the evidence, and returns its contents.
-    ///
-    /// The optional `--trusted-head` file holds an earlier hash of the evidence. It reveals edits of old records.
     private func verify(_ source: EvidenceSource) throws -> Trails {
         let trustedHead = try request.trustedHead.map { try ChainHead(contentsOf: URL(filePath: $0)) }
         return try Trails(in: source, trusting: applicable.keys, against: trustedHead)
@@ -69,24 +62,17 @@ struct GateBuilder {
 
     /// Returns the verdicts in the verified evidence, the oldest first.
     private func readVerdicts(from evidence: Trails, rowMaterials: RowMaterials) -> [ProvenVerdict] {
-        // A section has another digest in a checkout with CRLF line endings. This table translates that digest into the
-        // normal one, so that verdicts from such a checkout still count.
         let sectionDigests = rowMaterials.sectionDigestsByCRLFDigest(of: configuration.map.rows)
         var reader = VerdictReader(in: lab, sectionDigestsByCRLFDigest: sectionDigests)
         return evidence.cases.map { reader.read($0) }
     }
 
-    /// Returns the digests of each profile's materials after the change.
-    ///
-    /// A material is an input of a drill, such as the playbooks.
     private func materialsByProfile() throws -> [String: [Material: String]] {
         var byProfile: [String: [Material: String]] = [:]
         for profile in try project.profiles(at: head) {
-            // For some inputs, such as file modes, git's list of files is enough to compute a digest.
             let fromFileList = try project.materials(at: head, profile: profile)
-            // For other inputs, such as the playbooks, the files must be read.
             let fromContents = try project.subjects(at: head, profile: profile)
-            // Both tables may have a digest for drillctl itself. The second wins, as it records drillctl's version.
+            // Both may have a digest for drillctl itself. The second wins, as it records drillctl's version.
             var materials = fromFileList.merging(fromContents) { _, replacement in replacement }
             let treeIDs = try applicable.clones[profile, default: [:]].mapValues { clone in
                 try clone.repository.treeID(at: clone.head)
@@ -97,10 +83,7 @@ struct GateBuilder {
         return byProfile
     }
 
-    /// Returns the digests of each profile's files, before and after the change.
-    ///
-    /// Only the profiles under `checks` in the policy are included. A check is a test without a fault, such as
-    /// `drillctl apply`. Its verdict counts only if it matches these digests.
+    /// Only the profiles under `checks` in the policy are included.
     private func digestsForChecks(from materials: [String: [Material: String]]) throws
         -> [String: ProfileDigests]
     {
@@ -112,12 +95,10 @@ struct GateBuilder {
         return digests
     }
 
-    /// The cases, probes and stores that each profile's manifest defines after the change, by the profile's name.
     private var manifestChecks: [String: ManifestChecks] {
         change.configurationOfHead.profiles.compactMapValues(\.checks)
     }
 
-    /// Returns the judge of the controls (runs with an empty runbook section); nil if the policy requires no controls.
     private func makeControlJudge(reading evidence: Trails) throws -> ControlJudge? {
         guard configuration.policy.emptySectionMustFail else { return nil }
         let (controls, problems) = try evidence.controls()
@@ -131,7 +112,6 @@ struct GateBuilder {
         return try BadNightJudge(of: configuration.map.rows, checks: manifestChecks)
     }
 
-    /// Returns a message for each step or section of a changed runbook that no drill runs.
     private func undrilledSections() throws -> [String] {
         // Runbooks are in the project, so a change in another repository cannot edit them.
         guard lab.isProjectChanged else { return [] }
@@ -140,14 +120,11 @@ struct GateBuilder {
         // A step above the first heading is in no section, so no drill runs it.
         let stepsAboveHeadings = sortedRunbooks.flatMap(\.problemsBeforeSections)
         let mapCheck = MapCheck(map: configuration.map, runbooks: runbooks, drills: [:], today: Day(Date()))
-        // This leaves out the sections that the map lists as exceptions (waivers), which need no drill.
         let sectionsWithoutDrill = mapCheck.uncovered()
         return (stepsAboveHeadings + sectionsWithoutDrill).map(\.description)
     }
 
-    /// Reads the runbook of each profile whose runbook or manifest has changed.
-    ///
-    /// The manifest counts because it says which file is the runbook and how to read that file.
+    /// A changed manifest counts too, because it says which file is the runbook and how to read that file.
     private func changedRunbooks() throws -> [String: Runbook] {
         let changedPaths = Set(change.diff.files.map(\.path))
         var runbooks: [String: Runbook] = [:]
@@ -181,10 +158,7 @@ struct GateBuilder {
         }
     }
 
-    /// Lists the files of the lab's other repositories (clones) that were edited since a verdict's run.
-    ///
-    /// - Parameter histories: The history of each clone, by the clone's name.
-    /// - Returns: Paths such as `clones/webapp/values.yaml`.
+    /// Returns paths such as `clones/webapp/values.yaml`; `histories` has the clones' names as its keys.
     private static func pathsChanged(inClones histories: [String: History], since verdict: ProvenVerdict)
         -> [String]
     {

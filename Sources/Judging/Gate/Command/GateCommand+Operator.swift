@@ -15,7 +15,6 @@ extension GateCommand {
         return isGiven.filter(\.value).keys.sorted()
     }
 
-    /// Finds out which verdicts the change still needs.
     package func shortfall(signedBy key: SigningKey?) throws -> Shortfall {
         try Shortfall.find(in: promotion(isForRun: true), key: key)
     }
@@ -41,7 +40,6 @@ extension GateCommand {
         return approval.files
     }
 
-    /// Finds the approval with this digest among those that a change needs, and throws if there is none.
     private static func approval(withDigest digest: String, in promotion: Promotion) throws -> Approval {
         let needed = [promotion.fileApproval, promotion.outcomeApproval].compactMap(\.self)
         if let match = needed.first(where: { $0.digest == digest }) { return match }
@@ -54,8 +52,6 @@ extension GateCommand {
     }
 
     /// Sets up git's pre-push hook, so that the next `git push` also sends the evidence branch.
-    ///
-    /// - Parameter isAccepted: Whether the gate has accepted the change; the setup script is told this.
     package func preparePush(isAccepted: Bool) throws {
         let repository = try Repository(around: repository)
         let decision = isAccepted ? "accepted" : "refused"
@@ -68,19 +64,16 @@ extension GateCommand {
         }
     }
 
-    /// Writes a file that asks the Mac to set up git's pre-push hook.
-    ///
-    /// On a Mac, drillctl runs in a VM that has only a copy of the repository. The hook belongs in the original.
+    /// On a Mac, drillctl runs in a VM that has only a copy of the repository, but the hook belongs in the original.
     private static func askMacToSetUpHook(in repository: Repository, decision: String) throws {
         let folder = URL(filePath: "\(repository.path)/.git/mac")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         try Data("\(decision)\n".utf8).write(to: folder.appending(path: "deliver"))
     }
 
-    /// Runs the script that sets up git's pre-push hook, so that `git push` also sends the evidence.
+    /// `decision` is `accepted` or `refused`.
     ///
-    /// - Parameter decision: The gate's decision on the change: `accepted` or `refused`. If an accepted change is
-    ///   already pushed, the script also adds an empty commit, so that CI checks the change again.
+    /// If an accepted change is already pushed, the script adds an empty commit, so that CI checks the change again.
     private static func setUpHook(in repository: Repository, decision: String) throws {
         do throws(Git.Failure) {
             try Git(in: repository.path).runOnTerminal(

@@ -6,7 +6,6 @@ import Runbooks
 
 /// Decides whether a change may be promoted: `drillctl gate`, and the program `drill-gate`.
 package struct GateCommand: ParsableCommand {
-    /// The command's name and help.
     package static let configuration = CommandConfiguration(
         commandName: "gate",
         abstract: "Decide whether a change is covered by evidence.",
@@ -56,7 +55,6 @@ package struct GateCommand: ParsableCommand {
     /// Creates the command; ArgumentParser requires this initializer.
     package init() {}
 
-    /// Judges the change, prints the decision, and exits with its status.
     package func run() throws {
         let report = decideAndPrintText()
         if json { print(try EvidenceJSON.text(report)) }
@@ -73,10 +71,7 @@ package struct GateCommand: ParsableCommand {
         }
     }
 
-    /// Runs the gate with this command's options, and returns its decision together with the facts behind it.
-    ///
-    /// - Parameter isForRun: True for `--run` and `--approve`. The gate then needs a full git clone, and requires
-    ///   signed evidence if the project has a trusted key.
+    /// `isForRun` is true for `--run` and `--approve`.
     func promotion(isForRun: Bool) throws -> Promotion {
         let isInCI = Settings.current.variables["CI"] == "true"
         let request = Promotion.Request(
@@ -86,9 +81,7 @@ package struct GateCommand: ParsableCommand {
         return try Promotion.decide(request)
     }
 
-    /// Judges the change, and returns the report; if there is an error, the report's answer is "cannot tell".
-    ///
-    /// It also prints the decision as text, unless `--json` is given.
+    /// Prints nothing on standard output if `--json` is given.
     private func decideAndPrintText() -> DecisionJSON {
         do {
             let promotion = try promotion(isForRun: false)

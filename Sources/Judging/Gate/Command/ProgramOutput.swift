@@ -9,7 +9,6 @@ package enum ProgramOutput {
     private static let minimumColumns = 40
     private static let bufferSize = 1 << 20
 
-    /// Prepares the program's output for a narrow terminal, and for detecting write errors.
     package static func prepare() {
         ensureMinimumColumns()
         bufferOutputUnlessTerminal()
@@ -26,10 +25,9 @@ package enum ProgramOutput {
         }
     }
 
-    /// Gives standard output a buffer that is large enough for all output, unless it is a terminal.
+    /// `print` ignores write errors, such as a full disk.
     ///
-    /// `print` ignores write errors, such as a full disk. With the buffer, the real write happens in ``flush()``, which
-    /// reports the error.
+    /// With a buffer that is large enough for all output, the real write happens in ``flush()``, which reports the error.
     private static func bufferOutputUnlessTerminal() {
         let isTerminal = isatty(STDOUT_FILENO) != 0
         if isTerminal { return }

@@ -11,14 +11,12 @@ struct ProposedChange {
     let configurationOfHead: GateConfiguration
     /// The changed paths that need a person's approval under the old or the new configuration.
     let pathsToApprove: [String]
-    /// The public keys that the base trusts.
     let keysOfBase: Set<PublicKey>
     /// The digests that a person has approved with `--decided`.
     let decidedDigests: [String]
     /// The time against which the age of verdicts and approvals is measured.
     let now: Date
 
-    /// Reads the change from git, together with the evidence branch and the gate's configuration before and after it.
     static func read(for request: Promotion.Request) throws -> ProposedChange {
         let lab = try LabRepositories.find(around: request.repository, base: request.base)
         let now = Date()
@@ -36,10 +34,7 @@ struct ProposedChange {
             pathsToApprove: pathsToApprove, keysOfBase: keysOfBase, decidedDigests: decidedDigests, now: now)
     }
 
-    /// Reads the diff of the repository that contains the change.
-    ///
-    /// - Parameter clone: That repository if it is not the project, but for example an app's. Each path then gets a
-    ///   prefix such as `clones/webapp/`, which the gate's rules expect.
+    /// The paths of a clone get a prefix such as `clones/webapp/`, which the gate's rules expect.
     private static func readDiff(of changed: LabRepositories.Member, clone: ChangedClone?) throws
         -> ChangeDiff
     {
@@ -57,27 +52,21 @@ struct ProposedChange {
         let project = lab.project
         var head = try project.repository.gateConfiguration(at: project.head)
         if !lab.isProjectChanged {
-            // The change is in another repository that the lab uses, such as an app's.
             let clones = try lab.clones(of: head, at: project.head)
             head.clone = try ChangedClone.find(in: lab, among: clones)
         }
         let isSameCommit = project.base == project.head
         var base = isSameCommit ? head : try project.repository.gateConfiguration(at: project.base)
-        // The gate asks whether any profile uses a changed file. Only the new profiles can use an added file, and only
-        // the old ones a deleted file. So each configuration must know both.
         base.profilesOfOtherRevision = Array(head.profiles.values)
         head.profilesOfOtherRevision = Array(base.profiles.values)
         return (base, head)
     }
 
-    /// Creates the request that a person approve some changed files; nil if `paths` is empty.
-    ///
-    /// `outcome` lists the effects of the change that the person must approve too, such as lost data.
+    /// Returns nil if `paths` is empty.
     func approval(of paths: [String], with outcome: [String] = []) throws -> Approval? {
         try Approval.describing(paths, with: outcome, in: lab.changed, clone: configurationOfHead.clone)
     }
 
-    /// Describes the approval needed for effects that `drillctl apply` found, such as lost data; nil if none is needed.
     func approvalOfOutcome(in decision: Decision) throws -> Approval? {
         let outcome = decision.drills.flatMap(\.toApprove)
         guard !outcome.isEmpty else { return nil }

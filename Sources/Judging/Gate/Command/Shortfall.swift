@@ -35,9 +35,6 @@ package struct Shortfall {
     /// Whether the project signs its evidence, which is so if it has a trusted key.
     package var isSigned: Bool { !promotion.applicable.keys.isEmpty }
 
-    /// Lists the verdicts that the gate still needs, and the problems that new verdicts would not solve.
-    ///
-    /// - Parameter key: The key that would sign the new evidence.
     static func find(in promotion: Promotion, key: SigningKey?) throws -> Shortfall {
         let items = promotion.decision.drills.flatMap { drill in
             drill.cases.flatMap { drillCase in missingItems(for: drillCase, of: drill, in: promotion) }
@@ -65,9 +62,6 @@ package struct Shortfall {
         return hasCommitted
     }
 
-    /// Lists the runs that one case still needs: its control, the case itself, both or neither.
-    ///
-    /// Despite its name, `drill` may also be a check that injects no fault, such as `drillctl apply`.
     private static func missingItems(
         for drillCase: RequiredDrill.Case, of drill: RequiredDrill, in promotion: Promotion
     ) -> [Item] {
@@ -76,8 +70,6 @@ package struct Shortfall {
         if drillCase.needs(anyOf: [.control, .signedControl]) { runsToMake.append(.control) }
         if drillCase.needs(anyOf: [.drill, .signedDrill]) { runsToMake.append(kindOfCase) }
 
-        // A case name tells the runs of one drill or check apart. A plain `drillctl apply` needs none, but a variant of
-        // it, such as `drillctl apply --after DRILL`, does.
         let isVariantOfApply = drillCase.changeCase != .plain
         let needsCaseName = kindOfCase == .drill || isVariantOfApply
         let caseName = needsCaseName ? drillCase.name : ""
@@ -99,14 +91,10 @@ package struct Shortfall {
             verdict.profile == drill.profile && verdict.drill == drill.drill
                 && verdict.changeCase.afterDrill == drillCase.changeCase.afterDrill
         }
-        // Only a drill's runs are told apart by case name. For a check such as `drillctl apply`, all runs match.
         guard kind(of: drill) == .drill else { return runs }
         return runs.filter { $0.case == drillCase.name }
     }
 
-    /// Returns whether a required run is a drill, a run of `drillctl apply`, or a fidelity gate.
-    ///
-    /// A fidelity gate checks that the lab is like production. Of the three, only a drill has a runbook section.
     private static func kind(of drill: RequiredDrill) -> Item.Kind {
         if drill.section != nil { return .drill }
         return drill.isApply ? .apply : .fidelityGate
@@ -115,7 +103,6 @@ package struct Shortfall {
     /// Lists the gate's objections that drilling cannot fix, such as a missing approval.
     private static func decisionObstacles(in promotion: Promotion) -> [String] {
         var obstacles = promotion.decision.reasons
-        // If the saved evidence of the controls is damaged, the user must first restore its folder or move it away.
         let damagedEvidence = messages(in: promotion.decision, withRemedy: .restoreControls)
         for message in damagedEvidence + standInProblems(in: promotion) where !obstacles.contains(message) {
             obstacles.append(message)
@@ -124,21 +111,16 @@ package struct Shortfall {
         return obstacles
     }
 
-    /// Lists the reasons why the gate does not accept a lab's stand-ins.
-    ///
-    /// The gate's policy must allow each stand-in with an entry called a grant. If any grant is missing, only the
-    /// missing grants are listed.
+    /// If any grant is missing, only the missing grants are listed.
     private static func standInProblems(in promotion: Promotion) -> [String] {
         let missingGrants = promotion.decision.drills.flatMap { drill in
             promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
         }
         if !missingGrants.isEmpty { return missingGrants }
-        // The policy permits all the stand-ins that matter here. But the gate may still object to a single case,
-        // for example because its run could reach outside hosts that the policy does not permit.
+        // The gate may still object to a single case, for example because its run could reach outside hosts.
         return messages(in: promotion.decision, withRemedy: .realComponentOrGrant)
     }
 
-    /// Returns the gate's objections to single cases, but only those that the user can fix with `remedy`.
     private static func messages(in decision: Decision, withRemedy remedy: Obstacle.Remedy) -> [String] {
         let obstacles = decision.drills.flatMap(\.cases).flatMap(\.obstacles)
         return obstacles.filter { $0.remedy == remedy }.map(\.message)
@@ -162,9 +144,7 @@ package struct Shortfall {
         return obstacles + promotion.folders.compactMap(\.backupOutputProblem)
     }
 
-    /// Checks that each repository has the right commit checked out, and returns the problems.
-    ///
-    /// Drills use the working trees. Their verdicts count only if those match the commits that the gate judges.
+    /// Drills use the working trees, so their verdicts count only if those match the commits that the gate judges.
     private static func workingTreeObstacles(in promotion: Promotion) throws -> [String] {
         let changed = promotion.lab.changed
         var obstacles: [String] = []
@@ -183,9 +163,6 @@ package struct Shortfall {
         return obstacles
     }
 
-    /// Checks a repository's working tree, and returns the problem; nil if there is none.
-    ///
-    /// All files must be committed. With `mustBeAtBase`, they must also equal those of the base.
     private static func checkoutProblem(of member: LabRepositories.Member, mustBeAtBase: Bool) throws
         -> String?
     {
@@ -201,7 +178,6 @@ package struct Shortfall {
         return "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
     }
 
-    /// Returns the repositories that the required drills use, without duplicates and sorted by path.
     private static func repositoriesToDrill(in promotion: Promotion) -> [LabRepositories.Member] {
         let profiles = Set(promotion.decision.drills.map(\.profile))
         let clones = profiles.flatMap { promotion.applicable.clones[$0, default: [:]].values }
@@ -220,14 +196,10 @@ package struct Shortfall {
 }
 
 extension GateConfiguration {
-    /// Returns a message for each grant that is missing or expired.
-    ///
-    /// A grant is an entry in the policy. It allows one stand-in for one change class, such as `vault`.
     fileprivate func missingGrants(in profile: String, for classes: [ChangeClass]) -> [String] {
         var messages: [String] = []
         let replacedComponents = components(of: profile).filter { $0.kind != .same }
         for replaced in replacedComponents {
-            // A stand-in needs the policy's permission (a grant) only for the change classes that it affects.
             for changeClass in classes where replaced.changeClasses.contains(changeClass) {
                 let grants = policy.grants(
                     for: replaced.standIn, replacing: replaced.component, in: changeClass)

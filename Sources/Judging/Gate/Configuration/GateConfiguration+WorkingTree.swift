@@ -19,7 +19,6 @@ extension GateConfiguration {
         return configuration.unappliedClasses(among: classes)
     }
 
-    /// Reads the configuration from a project's working tree.
     private init(in project: String) throws(GateError) {
         try self.init { path throws(GateError) in
             guard let text = try? String(contentsOfFile: "\(project)/\(path)", encoding: .utf8) else {

@@ -5,13 +5,9 @@ import StrictYAML
 
 /// The rules, the policy, the map and the profiles of one revision, which together control the gate.
 package struct GateConfiguration: Sendable {
-    /// The path of the rules.
     static let rulesFile = ".gate/rules.yml"
-    /// The path of the policy.
     static let policyFile = ".gate/policy.yml"
-    /// The folder of the keys that are trusted.
     static let keysFolder = ".gate/keys"
-    /// The path of the map.
     static let mapFile = "RECOVERY_MAP.md"
     /// The paths of the gate's own files and of CI definitions; a person must approve any change to them.
     private static let gateAndCIPaths = [
@@ -72,7 +68,6 @@ package struct GateConfiguration: Sendable {
         try requireKnownProfilesInPolicy()
     }
 
-    /// Returns the names of the profiles in the map or in the policy.
     private static func profileNames(
         in map: RecoveryMap, and policy: Policy, reading read: (String) throws(GateError) -> String
     ) -> Set<String> {
@@ -84,7 +79,6 @@ package struct GateConfiguration: Sendable {
         return Set(map.rows.map(\.profile) + policyProfiles)
     }
 
-    /// Throws if the policy has checks for a profile that is unknown.
     private func requireKnownProfilesInPolicy() throws(GateError) {
         for name in policy.checks.keys.sorted() where profiles[name] == nil {
             throw GateError(
@@ -92,12 +86,9 @@ package struct GateConfiguration: Sendable {
         }
     }
 
-    /// Returns the components of production that a profile's `parity.yml` lists.
     func components(of profile: String) -> [ParityManifest.Component] { standIns[profile]?.components ?? [] }
 
-    /// Suggests adding `Apply` to the policy for each class that lacks it.
-    ///
-    /// Each of the user's profiles gets at most one hint. The built-in profiles get none.
+    /// Returns at most one hint for each of the user's profiles, and none for a built-in profile.
     func unappliedClasses(among classes: Set<ChangeClass>) -> [String] {
         usersProfiles.keys.sorted().compactMap { profile in
             let missing = classes.sorted().filter { changeClass in lacksApply(changeClass, in: profile) }
@@ -108,7 +99,6 @@ package struct GateConfiguration: Sendable {
         }
     }
 
-    /// Whether the policy could require `Apply` for a class, but does not.
     private func lacksApply(_ changeClass: ChangeClass, in profile: String) -> Bool {
         let checks = policy.checks[profile]?[changeClass] ?? []
         // The check `Plan` is for changes that no lab can apply, such as DNS at a provider. It takes the place of `Apply`.
@@ -119,7 +109,6 @@ package struct GateConfiguration: Sendable {
     ///
     /// If so, `harmless: true` in `.gate/rules.yml` has no effect on the file.
     func bindsVerdicts(to path: String) -> Bool {
-        // The lab can copy other repositories, such as an app's. Any edit in one of them makes the verdicts outdated.
         let isChangeInOtherRepository = clone != nil
         if isChangeInOtherRepository { return true }
         return (profiles.values + profilesOfOtherRevision).contains { $0.isBound(to: path) }
@@ -131,14 +120,12 @@ package struct GateConfiguration: Sendable {
     func judgesChanges(_ path: String) -> Bool {
         let pathInRepository = clone?.pathInClone(of: path) ?? path
         if pathInRepository.lies(in: Self.gateAndCIPaths) { return true }
-        // The remaining candidates are the files that define a profile's tests, such as its manifest and its probes.
         if let clone { return clone.isNamedByChecks(path) }
         return profiles.values.contains { profile in profile.isJudged(by: path) }
     }
 
     /// Returns the profiles that a file belongs to; empty for a file that all profiles share, such as drillctl's sources.
     func owners(of path: String) -> Set<String> {
-        // A file of another repository belongs to the profiles that copy that repository into their labs.
         if let clone { return clone.profiles }
         let isDrillctlRepository = usersProfiles.isEmpty
         if isDrillctlRepository { return builtInOwners(of: path) }
@@ -150,8 +137,6 @@ package struct GateConfiguration: Sendable {
     }
 
     /// Returns the built-in profiles that a file in the repository of drillctl itself belongs to.
-    ///
-    /// A file in `Fixtures/NAME/` belongs to the profile NAME. A file in `Ansible/` belongs to all profiles with a manifest.
     private func builtInOwners(of path: String) -> Set<String> {
         let parts = path.split(separator: "/").map(String.init)
         if parts.count > 2, parts[0] == "Fixtures" { return [parts[1]] }
@@ -166,7 +151,6 @@ package struct GateConfiguration: Sendable {
         }
     }
 
-    /// Reads a YAML file and converts it to a value.
     private static func decode<File>(
         _ path: String, _ read: (String) throws(GateError) -> String,
         as convert: (YAMLNode) throws(YAMLError) -> File

@@ -25,7 +25,6 @@ struct Policy: Sendable {
         /// The last day on which the grant is valid.
         let expires: Day
 
-        /// Parses one entry of the policy's list `grants`.
         init(_ node: YAMLNode) throws(YAMLError) {
             let fields = try node.mapping(keys: [
                 "component", "standIn", "hosts", "classes", "reason", "owner", "expires",
@@ -54,16 +53,13 @@ struct Policy: Sendable {
             return day
         }
 
-        /// Whether the grant has not yet expired at a given time.
         func isValid(at time: Date) -> Bool { expires >= Day(time) }
 
-        /// Whether this grant allows the stand-in that a verdict names; for example, `OpenBao` allows `OpenBao 2.1`.
-        ///
-        /// - Parameter standIn: The name in the verdict; nil if the lab has nothing in place of the component.
+        /// `standIn` is the name in a verdict; nil if the lab has nothing in place of the component.
         func covers(_ standIn: String?) -> Bool {
             guard let granted = self.standIn else { return standIn == nil }
             guard let standIn else { return false }
-            // The name in a verdict may end with a version.
+            // The name in a verdict may end with a version, as in `OpenBao 2.1`.
             return standIn == granted || standIn.hasPrefix(granted + " ")
         }
     }
@@ -75,9 +71,7 @@ struct Policy: Sendable {
     ///
     /// For example, `Apply` applies the change to a running lab, and `Parity` compares the lab with production.
     let checks: [String: [ChangeClass: [String]]]
-    /// Whether each case needs a control, which is a failed run with an empty runbook section.
-    ///
-    /// Profiles without a manifest need none.
+    /// Whether each case needs a control; profiles without a manifest need none.
     let emptySectionMustFail: Bool
     /// Whether the bad-night variants of each required case must pass too.
     let badNightMustPass: Bool
@@ -101,7 +95,7 @@ struct Policy: Sendable {
         checks = try Self.parseChecks(fields["checks"])
     }
 
-    /// Returns the policy's permissions (grants) for a stand-in in one change class, including expired ones.
+    /// Expired grants are included.
     func grants(for standIn: String?, replacing component: String, in changeClass: ChangeClass) -> [Grant] {
         grants.filter { $0.component == component && $0.classes.contains(changeClass) && $0.covers(standIn) }
     }
@@ -128,7 +122,6 @@ struct Policy: Sendable {
         return checksByProfile
     }
 
-    /// Parses one profile's required checks by change class, such as `{vault: [Apply]}`.
     private static func parseChecksOfProfile(_ node: YAMLNode) throws(YAMLError) -> [ChangeClass: [String]] {
         let knownChecks = [Verdict.applySuite] + Verdict.gateSuites
         var checksByClass: [ChangeClass: [String]] = [:]

@@ -19,12 +19,7 @@ struct ProfileOutline: Sendable {
     /// The files and folders that define the profile's tests, such as a probe's script.
     private let judgingPaths: [String]
 
-    /// Reads a profile's manifest in one revision, and derives from it which files matter to the gate.
-    ///
-    /// - Parameters:
-    ///   - paths: The regular files of that revision.
-    ///   - links: The target of each symbolic link in that revision, by the link's path.
-    ///   - read: Returns the text of a regular file.
+    /// `paths` are the regular files of one revision, and `links` has the target of each symbolic link by its path.
     init(
         profile name: String, among paths: [String], links: [String: String] = [:],
         reading read: @escaping (String) -> String?
@@ -39,15 +34,12 @@ struct ProfileOutline: Sendable {
         judgingPaths = files.needingApproval(with: checks).map(materials.plainPath)
     }
 
-    /// Returns the version under a manifest's key `schema`; nil if there is no manifest, or no valid version.
     private static func schemaVersion(of manifest: YAMLNode?) -> ProfileManifest.Version? {
         let schema = try? manifest?.anyMapping()["schema"]?.int(in: 1...Int.max)
         return schema.flatMap(ProfileManifest.Version.init)
     }
 
     /// Returns the paths of the runbook and of the files that its steps may use, relative to the manifest's folder.
-    ///
-    /// If the manifest has no valid `runbook` settings, the defaults are used.
     private static func runbookFiles(namedIn manifest: YAMLNode?) -> [String] {
         let node = try? manifest?.anyMapping()["runbook"]
         let settings = node.flatMap { try? RunbookSettings($0) } ?? RunbookSettings()
@@ -60,9 +52,6 @@ struct ProfileOutline: Sendable {
             || Material.allCases.contains { $0.includes(path, profile: materials) }
     }
 
-    /// Whether the tests that judge this profile are defined in the file at `path`.
-    ///
-    /// For example, this is true for the manifest and for the script of a probe.
     func isJudged(by path: String) -> Bool { path.lies(in: judgingPaths) }
 }
 

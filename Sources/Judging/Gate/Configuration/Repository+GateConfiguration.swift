@@ -1,9 +1,7 @@
 import DrillManifest
 import Evidence
 
-/// Reads the gate's own files from a commit.
 extension Repository {
-    /// Reads the rules, the policy, the map and the profiles of a commit.
     func gateConfiguration(at commit: String) throws(GateError) -> GateConfiguration {
         do throws(GateError) {
             let paths = try regularFiles(at: commit).map(\.path)
@@ -21,7 +19,6 @@ extension Repository {
         }
     }
 
-    /// Reads the public keys in `.gate/keys` of a commit.
     func trustedKeys(at commit: String) throws -> Set<PublicKey> {
         var keys: Set<PublicKey> = []
         for file in try names(in: GateConfiguration.keysFolder, at: commit) where file.hasSuffix(".pub") {

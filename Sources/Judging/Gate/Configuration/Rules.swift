@@ -23,7 +23,6 @@ struct Rules: Sendable {
         /// Whether the rule says `harmless: true`; every other rule has at least one class.
         var isHarmless: Bool { classes.isEmpty }
 
-        /// Parses and validates one rule of `.gate/rules.yml`.
         init(_ node: YAMLNode) throws(YAMLError) {
             let fields = try node.mapping(keys: [
                 "classes", "harmless", "decided", "paths", "content", "wholeFile", "why",
@@ -41,7 +40,6 @@ struct Rules: Sendable {
             try validate(node, contentNode: fields["content"], harmless: harmless)
         }
 
-        /// Throws if the rule's keys contradict each other, or if `content` is not a regular expression.
         private func validate(_ node: YAMLNode, contentNode: YAMLNode?, harmless: Bool) throws(YAMLError) {
             if paths.isEmpty { throw node.error("`paths` is empty; a rule needs at least one pattern") }
             let hasClassesApprovalOrContent = !classes.isEmpty || needsApproval || content != nil
@@ -64,7 +62,6 @@ struct Rules: Sendable {
             return expression.wordBoundaryKind(.simple)
         }
 
-        /// Whether one of the rule's patterns matches a path.
         func matches(path: String) -> Bool { paths.contains { Glob.matches($0, path) } }
     }
 

@@ -7,9 +7,7 @@ struct BadNightJudge: Sendable {
     /// The names of the runnable bad-night variants, each with its drill's row in the map.
     private let variants: [(row: RecoveryMap.Row, name: String)]
 
-    /// Derives the bad-night variants of all cases in these rows of the map.
-    ///
-    /// - Parameter checks: Each profile's cases as they are after the change. A profile without a manifest has no variants.
+    /// `checks` has each profile's cases after the change; a profile without a manifest has no variants.
     init(of rows: [RecoveryMap.Row], checks: [String: ManifestChecks]) throws {
         var variants: [(row: RecoveryMap.Row, name: String)] = []
         for row in rows {
@@ -23,7 +21,6 @@ struct BadNightJudge: Sendable {
         self.variants = variants
     }
 
-    /// Returns the names of a case's bad-night variants that can run; empty if the manifest does not define the case.
     private static func runnableVariants(
         ofCase name: String, inDrill drill: String, definedBy manifest: ManifestChecks
     ) throws -> [String] {
@@ -32,7 +29,6 @@ struct BadNightJudge: Sendable {
         return allVariants.filter { $0.obstacle == nil }.map(\.name)
     }
 
-    /// Returns the names of the bad-night variants of all cases in a row of the map.
     func variantNames(of row: RecoveryMap.Row) -> [String] {
         variants.filter { $0.row == row }.map(\.name)
     }

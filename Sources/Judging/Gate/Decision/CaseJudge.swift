@@ -11,9 +11,7 @@ struct ProfileDigests: Sendable {
     /// The digest of the lab's files before the change; a run of `Apply` counts only if it started from these files.
     var base: String?
 
-    /// Whether a run of `Apply` started from the lab as it was before this change (``base``).
-    ///
-    /// Other checks, such as `Parity`, do not start from the base, so the answer is always true for them.
+    /// Only `Apply` starts from the base, so the answer is always true for other checks.
     fileprivate func fitsBase(_ verdict: ProvenVerdict) -> Bool {
         guard verdict.kind == .apply else { return true }
         guard let labBeforeRun = verdict.appliedTo else { return false }
@@ -33,7 +31,6 @@ struct CaseJudge {
     /// Lists the files that have changed since a verdict was made.
     let changedFiles: @Sendable (ProvenVerdict) -> [String]
 
-    /// Judges one case of a drill.
     func state(ofCase name: String, in row: RecoveryMap.Row, for classes: Set<ChangeClass>)
         -> RequiredDrill.Case
     {
@@ -48,29 +45,19 @@ struct CaseJudge {
         return state(named: name, from: caseVerdicts, against: requirement)
     }
 
-    /// Judges one case of a check, such as `Apply` (the verdict of `drillctl apply`).
-    ///
-    /// - Parameters:
-    ///   - check: The name of the check.
-    ///   - changeCase: The way in which `Apply` must apply the change. Every other check has only the case `.plain`.
-    ///   - profile: The name of the lab's profile.
-    ///   - digests: The digests of the profile's files before the change (`base`) and after it (`head`).
-    ///   - classes: The change classes that require the check.
-    /// - Returns: The state of the case. If the gate accepts no verdict, the state's obstacles say why.
+    /// Judges one case of a check; every check other than `Apply` has only the case `.plain`.
     func state(
         ofCheck check: String, as changeCase: ChangeCase, in profile: String, with digests: ProfileDigests,
         for classes: Set<ChangeClass>
     ) -> RequiredDrill.Case {
         let name = Self.displayName(of: changeCase, inCheck: check)
         let onAnyBase = verdicts(ofCheck: check, as: changeCase, in: profile)
-        // Drop the runs of `Apply` that started from another base. The runs of other checks are all kept.
         let onThisBase = onAnyBase.filter(digests.fitsBase)
         var result = RequiredDrill.Case(name: name, obstacles: [])
         if !onThisBase.isEmpty {
             let requirement = Requirement(profile: profile, materials: digests.head, classes: classes)
             result = state(named: name, from: onThisBase, against: requirement)
         } else if let newest = onAnyBase.last {
-            // A `.drill` obstacle asks the user for a new run, whether of a drill or of a check.
             result.obstacles = [.drill("run \(newest.run) applied a change to another base")]
         } else {
             result.obstacles = [.drill("there is no passed verdict: it was never run")]
@@ -81,15 +68,12 @@ struct CaseJudge {
         return result
     }
 
-    /// Returns the name under which the gate prints one case of a check.
     private static func displayName(of changeCase: ChangeCase, inCheck check: String) -> String {
         guard changeCase == .plain else { return changeCase.name }
         if check == Verdict.applySuite { return "the change, applied to the base's lab" }
-        // "Fidelity gate" is the manual's name for all other checks. They test whether the lab is like production.
         return "the fidelity gate"
     }
 
-    /// Returns all verdicts of one case of a check, the oldest first.
     private func verdicts(ofCheck check: String, as changeCase: ChangeCase, in profile: String)
         -> [ProvenVerdict]
     {
@@ -99,9 +83,6 @@ struct CaseJudge {
         }
     }
 
-    /// Returns the newest verdict that reports the effects of a change; nil if there is none.
-    ///
-    /// A verdict is skipped if its run used other inputs or had uncommitted edits, or if it lacks a required signature.
     private func newestReportOfChange(
         among oldestFirst: [ProvenVerdict], withInputs inputDigests: [Material: String]
     ) -> ProvenVerdict? {
@@ -114,14 +95,12 @@ struct CaseJudge {
         }
     }
 
-    /// What the gate requires of a verdict: its profile, the digests of its inputs, and the classes that it must cover.
     private struct Requirement {
         let profile: String
         let materials: [Material: String]
         let classes: Set<ChangeClass>
     }
 
-    /// Judges one case by its verdicts.
     private func state(
         named name: String, from oldestFirst: [ProvenVerdict], against requirement: Requirement
     ) -> RequiredDrill.Case {
@@ -129,7 +108,6 @@ struct CaseJudge {
         var result = RequiredDrill.Case(name: name, obstacles: obstacles)
         guard obstacles.isEmpty else { return result }
 
-        // The case has passed. Copy the details of the accepted verdict, and count the failures with the same inputs.
         let withSameInputs = oldestFirst.filter { $0.materials == requirement.materials }
         let passedOrFailed = withSameInputs.filter { $0.result != .unproven }
         let acceptedVerdict = withSameInputs.last { $0.isReliable(requiringSignature: requiresSignature) }
@@ -139,10 +117,9 @@ struct CaseJudge {
         return result
     }
 
-    /// Returns a warning that says how many of these runs of one case have failed; nil if none has.
+    /// Earlier failures do not cancel a pass, because an overloaded host can make a good runbook fail.
     ///
-    /// Earlier failures do not cancel a pass, because an overloaded host can make a good runbook fail. But the user
-    /// should know about them, because an unreliable runbook also passes if it is drilled often enough.
+    /// But the user should know about them, because an unreliable runbook also passes if it is drilled often enough.
     private static func warningAboutFailures(among runs: [ProvenVerdict]) -> String? {
         let failures = runs.filter { $0.result == .failed }
         guard let last = failures.last else { return nil }
@@ -180,25 +157,19 @@ struct CaseJudge {
         return passJudge.obstacles(to: deciding, in: requirement.profile, for: requirement.classes)
     }
 
-    /// Returns the obstacle for a verdict whose commit is not in the change's history.
     private func unknownCommit(of verdict: ProvenVerdict) -> Obstacle {
         let commit = verdict.commit.prefix(12)
         return .drill("run \(verdict.run) was at commit \(commit), which is not in this change's history")
     }
 
-    /// Returns an obstacle if a verdict has not passed, unless a new run would be useless.
     private func badResult(of verdict: ProvenVerdict) -> Obstacle? {
         if verdict.result == .passed { return nil }
-        // A new run of `Apply` would leave out the same parts of the change. So return no obstacle here.
-        // `PromotionGate.addingApprovals` later asks a person to approve those parts.
+        // A new run would leave out the same parts of the change. A person is later asked to approve them instead.
         if verdict.lacksOnlyUnappliedParts { return nil }
         let result = verdict.result == .failed ? "failed" : "is unproven"
         return .drill("run \(verdict.run) \(result): \(verdict.reason)")
     }
 
-    /// Returns the obstacle for a case that has no verdict with a trusted signature.
-    ///
-    /// - Parameter verdict: The case's newest verdict. The message says who signed it.
     private func missingSignature(of verdict: ProvenVerdict?) -> Obstacle {
         let signer = verdict?.signer.map { "key \($0.prefix(16)), which is not trusted" } ?? "nobody"
         return Obstacle(
@@ -206,7 +177,6 @@ struct CaseJudge {
             remedy: .signedDrill)
     }
 
-    /// Returns an obstacle that names what has changed since a verdict's run: the kinds of input, and some of the files.
     private func changedMaterials(since verdict: ProvenVerdict, against requirement: Requirement) -> Obstacle
     {
         let changed = Material.allCases.filter { material in
@@ -231,9 +201,7 @@ struct CaseJudge {
             "run \(failure.run) failed after run \(pass.run), in a dirty tree or unsigned: \(failure.reason)")
     }
 
-    /// Returns an obstacle if a later run did not pass, and the gate cannot tell which files that run used.
-    ///
-    /// The later run overrides the pass, because it may have used the same files.
+    /// A later run with unknown inputs that did not pass overrides the pass, because it may have used the same files.
     private func laterUnknownRun(than pass: ProvenVerdict, among newestFirst: [ProvenVerdict]) -> Obstacle? {
         let later = newestFirst.prefix { $0 != pass }
         let unknown = later.first { verdict in

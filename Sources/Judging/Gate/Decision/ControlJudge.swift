@@ -6,7 +6,7 @@ import Runbooks
 /// Without a control, a pass could also mean that the lab recovers by itself. A control stays valid until the case,
 /// the probes or the stores change. It does not depend on the plays or on the commit at which it ran.
 struct ControlJudge: Sendable {
-    /// The verdicts of the runs in which the runbook's section was left empty on purpose, the oldest first.
+    /// The oldest first.
     let controls: [ProvenVerdict]
     /// The errors from verifying the controls' evidence; if there are any, no control counts.
     var problems: [String] = []
@@ -14,7 +14,7 @@ struct ControlJudge: Sendable {
     let checks: [String: ManifestChecks]
     let requiresSignature: Bool
 
-    /// Explains why a case has no valid control (a failed run with an empty section); nil if it has one or needs none.
+    /// Returns nil if the case has a valid control, or needs none.
     func obstacle(forCase name: String, in row: RecoveryMap.Row) -> Obstacle? {
         guard let manifest = checks[row.profile], Self.needsControl(name, in: row, definedBy: manifest) else {
             return nil
@@ -41,31 +41,23 @@ struct ControlJudge: Sendable {
         return Obstacle(message: message, remedy: isUnsigned(deciding) ? .signedControl : .control)
     }
 
-    /// Whether a case must be shown to fail with an empty runbook section.
-    ///
-    /// That cannot be shown if the drill has no section, or if the manifest says that the lab recovers by itself.
+    /// A case cannot be shown to fail if its drill has no section, or if the lab recovers by itself.
     private static func needsControl(
         _ caseName: String, in row: RecoveryMap.Row, definedBy manifest: ManifestChecks
     ) -> Bool {
         row.section != Runbook.noSection && !manifest.healsItself(drill: row.drill, case: caseName)
     }
 
-    /// Picks the control (a run with an empty runbook section) by which the gate judges a case; nil for an empty list.
-    ///
-    /// The newest control with a clear result is picked. If no result is clear, the newest control is picked.
     private func decidingControl(among oldestFirst: [ProvenVerdict]) -> ProvenVerdict? {
         let newestWithClearResult = oldestFirst.last { control in
             // A control is meant to fail. A pass is always a clear result: the lab has recovered without the runbook.
             if control.result == .passed { return true }
-            // A failure is a clear result only if the run has no flaw, such as a missing signature.
             return control.result == .failed && flaw(of: control) == nil
         }
         return newestWithClearResult ?? oldestFirst.last
     }
 
-    /// Explains why a control does not count; nil if it counts.
-    ///
-    /// A control is a run with an empty runbook section, so it must fail. The text continues a message after "run X".
+    /// Returns a text that continues a message after "run X"; nil if the control counts.
     private func flaw(of control: ProvenVerdict) -> String? {
         switch control.result {
         case .passed:

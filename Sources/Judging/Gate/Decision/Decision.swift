@@ -2,21 +2,18 @@ import Runbooks
 
 /// The gate's decision on a change, with its reasons.
 struct Decision: Sendable {
-    /// How many files the change touches.
     let fileCount: Int
     let touches: [Classification.Touch]
     /// The extra change classes that `--class` requires.
     let asked: [ChangeClass]
     /// The reasons for a refusal that running drills cannot fix; empty for most changes.
     let reasons: [String]
-    /// The paths that need a person's approval.
     let pathsToApprove: [String]
     /// The drills and checks that the change requires.
     let drills: [RequiredDrill]
     /// Hints that suggest more checks for the policy; the hints do not affect the decision.
     var notes: [String] = []
 
-    /// Whether the change may pass.
     var isAccepted: Bool { reasons.isEmpty && drills.allSatisfy(\.missing.isEmpty) }
 
     /// The classes that the change touches or that `--class` adds, in the order of their declaration.

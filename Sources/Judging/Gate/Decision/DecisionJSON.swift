@@ -43,7 +43,7 @@ struct DecisionJSON: Encodable {
     var supply: [String] = []
     var notes: [String]?
 
-    /// Converts a decision to the form that `--json` prints; `base` and `head` are the ids of the compared commits.
+    /// `base` and `head` are the ids of the compared commits.
     init(_ decision: Decision, base: String, head: String, nextSteps: [String]) {
         self.decision = decision.isAccepted ? "accept" : "refuse"
         self.base = base
@@ -63,13 +63,11 @@ struct DecisionJSON: Encodable {
         notes = decision.notes.isEmpty ? nil : decision.notes
     }
 
-    /// Creates the answer for a gate that cannot decide.
     init(cannotTell reason: String) {
         decision = "cannot tell"
         reasons = [reason]
     }
 
-    /// Converts a judged case to the form that `--json` prints.
     private static func encodable(_ drillCase: RequiredDrill.Case) -> Drill.Case {
         Drill.Case(
             name: drillCase.name, missing: drillCase.obstacles.map(\.message),

@@ -3,7 +3,6 @@ import Runbooks
 
 /// Formats a decision as text for people.
 enum DecisionText {
-    /// Returns the whole report that `drillctl gate` prints, with an empty line between its paragraphs.
     static func text(of decision: Decision, nextSteps: [String]) -> String {
         var lines = [headline(of: decision)]
         if !decision.touches.isEmpty { lines.append("") }
@@ -16,13 +15,11 @@ enum DecisionText {
         return lines.map(\.withoutControls).joined(separator: "\n") + "\n"
     }
 
-    /// Returns an empty line, a title and the indented items; nothing if there are no items.
     private static func paragraph(titled title: String, listing items: [String]) -> [String] {
         guard !items.isEmpty else { return [] }
         return ["", title] + items.map { "  \($0)" }
     }
 
-    /// Returns an empty line, a drill's heading, and the status and the details of each of its cases.
     private static func paragraph(about drill: RequiredDrill) -> [String] {
         var lines = ["", heading(of: drill)]
         for drillCase in drill.cases {
@@ -48,7 +45,6 @@ enum DecisionText {
         return line
     }
 
-    /// Returns the line that names a drill and says why it is required.
     private static func heading(of drill: RequiredDrill) -> String {
         let classes = drill.classes.map(\.rawValue).joined(separator: ", ")
         let section = drill.section.map { ", \"\($0)\"" } ?? ""
@@ -58,7 +54,6 @@ enum DecisionText {
         return "\(drill.drill), profile \(drill.profile)\(section), \(why):"
     }
 
-    /// Returns the lines below a case: its obstacles, the effects of the change, and warnings.
     private static func details(of drillCase: RequiredDrill.Case) -> [String] {
         var lines = drillCase.obstacles.map(\.message)
         // A bad-night variant applies the same change as its original case, so the effects are not listed again.

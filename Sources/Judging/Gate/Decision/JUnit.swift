@@ -2,7 +2,6 @@ import Evidence
 
 /// Formats a decision as a JUnit file, with a test for each case of each drill, and one for the change itself.
 enum JUnit {
-    /// Returns the XML, with one test for the change itself and one for each case of each drill.
     static func text(of report: DecisionJSON) -> String {
         var suite = JUnitSuite("gate")
         suite.add("the change", of: "gate", outcomeOfChange(in: report), reasons: report.reasons)
@@ -17,13 +16,12 @@ enum JUnit {
         return suite.text
     }
 
-    /// Returns the outcome of the JUnit test named "the change"; nil if it has passed.
+    /// Returns nil if the test has passed.
     private static func outcomeOfChange(in report: DecisionJSON) -> JUnitSuite.Outcome? {
         if report.decision == "cannot tell" { return .error }
         return report.reasons.isEmpty ? nil : .failure
     }
 
-    /// Returns all warnings of a case, one on each line; nil if there are none.
     private static func warningText(of drillCase: DecisionJSON.Drill.Case) -> String? {
         var lines: [String] = []
         if let earlierFailures = drillCase.warning { lines.append(earlierFailures) }

@@ -31,7 +31,6 @@ enum NextSteps {
         return lines
     }
 
-    /// Returns the line that asks a person to approve a digest.
     static func approve(_ digest: String, of subject: String = "these files") -> String {
         "review \(subject), then sign with: drillctl gate --approve \(digest); "
             + "without a key, run again with --decided \(digest)"
@@ -39,7 +38,6 @@ enum NextSteps {
 
     private static let keyHint = ", with a key of \(GateConfiguration.keysFolder) (docs/evidence.md)"
 
-    /// Lists the commands that produce the missing verdicts.
     private static func commands(for decision: Decision, under configuration: GateConfiguration, base: String)
         -> [String]
     {
@@ -55,8 +53,6 @@ enum NextSteps {
         return lines
     }
 
-    /// Lists the `drillctl apply` commands that produce the missing verdicts of `Apply`.
-    ///
     /// Cases with the same `--after DRILL` share one command, and so do all cases without `--after`.
     private static func applyCommands(for checks: [RequiredDrill], in profile: String, base: String)
         -> [String]
@@ -73,7 +69,6 @@ enum NextSteps {
         }
     }
 
-    /// Returns the lines that tell the user how to run a profile's missing drills, and its checks other than `Apply`.
     private static func drillCommands(
         for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
     ) -> [String] {
@@ -91,7 +86,6 @@ enum NextSteps {
         return lines
     }
 
-    /// Returns the command that runs some drills: `drillctl run` for a user's profile, `make drill` for a built-in one.
     private static func runCommand(
         for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
     ) -> String {
@@ -111,7 +105,6 @@ enum NextSteps {
         return command
     }
 
-    /// Returns the command that runs a drill's missing controls, which are runs with an empty runbook section.
     private static func controlCommand(for drill: RequiredDrill) -> String {
         // `--new` forces a new run. Otherwise the command could reuse an old result that the gate has rejected.
         var line =
@@ -126,7 +119,6 @@ enum NextSteps {
         return line
     }
 
-    /// Returns the option `--case`, with the name quoted for a shell.
     private static func caseOption(for drillCase: RequiredDrill.Case) -> String {
         let escaped = drillCase.name.replacing("'", with: #"'\''"#)
         return " --case '\(escaped)'"
@@ -134,14 +126,12 @@ enum NextSteps {
 }
 
 extension Decision {
-    /// Returns the required drills and checks in which at least one case needs one of these remedies.
     fileprivate func drills(needing remedies: Set<Obstacle.Remedy>) -> [RequiredDrill] {
         drills.filter { !$0.cases(needing: remedies).isEmpty }
     }
 }
 
 extension RequiredDrill {
-    /// Returns the cases that need at least one of these remedies.
     fileprivate func cases(needing remedies: Set<Obstacle.Remedy>) -> [Case] {
         cases.filter { $0.needs(anyOf: remedies) }
     }

@@ -7,10 +7,8 @@ struct Obstacle: Sendable, Hashable {
         /// Drill the case again, and sign the evidence with a trusted key.
         case signedDrill
         /// Use a lab that is closer to production, or add a permission to the list `grants` in the policy.
-        ///
-        /// A lab needs such a permission to use a stand-in, or to reach a host outside the sandbox.
         case realComponentOrGrant
-        /// Run the control, which drills the case with an empty runbook section.
+        /// Run the control.
         case control
         /// Run the control, and sign the evidence with a trusted key.
         case signedControl

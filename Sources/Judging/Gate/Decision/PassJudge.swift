@@ -19,7 +19,6 @@ struct PassJudge {
         return obstacles
     }
 
-    /// Lists the problems of the run itself, such as its age or unproven isolation.
     private func problemsOfRun(_ verdict: ProvenVerdict) -> [Obstacle] {
         let run = "run \(verdict.run)"
         var messages: [String] = []
@@ -27,7 +26,6 @@ struct PassJudge {
             messages.append("\(run): its fault was never confirmed")
         }
         if let problem = verdict.isolationProblem { messages.append("\(run): \(problem)") }
-        // `drift` lists the lab's components that differ from their description in `parity.yml`.
         if !verdict.drift.isEmpty {
             messages.append("\(run): not as declared: \(verdict.drift.joined(separator: ", "))")
         }
@@ -35,7 +33,6 @@ struct PassJudge {
         return messages.map(Obstacle.drill)
     }
 
-    /// Explains why a verdict is too old, or is dated in the future; nil if its age is acceptable.
     private func problemWithAge(of verdict: ProvenVerdict) -> String? {
         // A verdict without an end time counts as infinitely old.
         let age = now.timeIntervalSince(verdict.finished ?? .distantPast)
@@ -46,9 +43,6 @@ struct PassJudge {
         return age < -Policy.clockTolerance ? "ended in the future" : nil
     }
 
-    /// Returns an obstacle for each stand-in that the verdict should name, but does not.
-    ///
-    /// The verdict must name each stand-in that matters for one of these classes according to `parity.yml`.
     private func unreportedStandIns(
         of verdict: ProvenVerdict, in profile: String, for classes: Set<ChangeClass>
     )
@@ -64,7 +58,6 @@ struct PassJudge {
         return unreported.map { .drill("run \(verdict.run) does not say what stood in for \($0)") }
     }
 
-    /// Returns an obstacle for each stand-in of the verdict that is unknown, or is not allowed for these classes.
     private func unsuitableStandIns(
         of verdict: ProvenVerdict, in profile: String, for classes: Set<ChangeClass>
     )
@@ -84,19 +77,11 @@ struct PassJudge {
         return messages.map { Obstacle(message: $0, remedy: .realComponentOrGrant) }
     }
 
-    /// Returns a component's entry in the profile's `parity.yml`, or else its built-in entry; nil if it has neither.
     private func parityEntry(for component: String, in profile: String) -> ParityManifest.Component? {
         configuration.standIns[profile]?.component(component)
             ?? ParityManifest.Component.builtIn(named: component)
     }
 
-    /// Explains why a stand-in is not allowed for a change class; nil if it is allowed.
-    ///
-    /// There are two conditions. First, `parity.yml` must not list the fault under `cannotRepresent`, which names the
-    /// faults that need the real component. Second, the policy must allow the stand-in in an unexpired entry of
-    /// `grants`.
-    ///
-    /// - Parameter entry: The replaced component's entry in `parity.yml`.
     private func problem(
         with substitution: Substitution, as entry: ParityManifest.Component, of verdict: ProvenVerdict,
         for changeClass: ChangeClass
@@ -114,9 +99,7 @@ struct PassJudge {
         return "\(message); the grant in \(GateConfiguration.policyFile) expired on \(expired.expires)"
     }
 
-    /// Reports the outside hosts that the lab could reach, and that the policy does not allow under `grants`.
-    ///
-    /// Even a harmless host needs a grant. It may share a CDN with production, and the lab could then reach production too.
+    /// Even a harmless host needs a grant, because it may share a CDN with production, which the lab could then reach.
     private func ungrantedHosts(of verdict: ProvenVerdict, for classes: Set<ChangeClass>) -> [Obstacle] {
         let ungranted = verdict.reachableHosts.filter { host in !isGranted(host, for: classes) }
         guard !ungranted.isEmpty else { return [] }
@@ -128,12 +111,10 @@ struct PassJudge {
         return [Obstacle(message: message, remedy: .realComponentOrGrant)]
     }
 
-    /// Whether the policy's list `grants` allows the lab to reach a host outside the sandbox, for all these classes.
     private func isGranted(_ host: String, for classes: Set<ChangeClass>) -> Bool {
         let grantsForHost = configuration.policy.grants.filter { grant in
             grant.hosts.contains(host) && grant.isValid(at: now)
         }
-        // Each grant names the change classes for which the lab may reach the host.
         let grantedClasses = grantsForHost.flatMap(\.classes)
         // Without a grant, the lab must not reach the host, even if `classes` is empty.
         if grantedClasses.isEmpty { return false }

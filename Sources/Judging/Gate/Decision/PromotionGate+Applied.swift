@@ -5,16 +5,12 @@ import Runbooks
 
 /// Uses the results of `Apply` to find which other runs and approvals a change needs.
 extension PromotionGate {
-    /// Judges each required case of `Apply`, which is each way in which the change must be applied.
-    ///
-    /// The first case is always the plain one: an ordinary `drillctl apply`. Other cases apply the change to data that
-    /// a drill has restored (`--after DRILL`), or in a bad-night variant.
+    /// Judges each way in which the change must be applied; the first case is always the plain one.
     func casesOfApply(in profile: String, judgedBy judgeCase: (ChangeCase) -> RequiredDrill.Case)
         -> [RequiredDrill.Case]
     {
         let plain = judgeCase(.plain)
         let harmfulRuns = harmfulRunsOnRestoredData(in: profile)
-        // Add the cases that the policy requires, and the cases that failed or lost data in an earlier run.
         let otherCases = casesRequiredByPolicy(after: plain) + harmfulRuns.map(\.changeCase)
         var cases = [plain]
         for changeCase in otherCases.distinct {
@@ -29,7 +25,6 @@ extension PromotionGate {
         return cases
     }
 
-    /// Explains why a case must run again: its earlier run failed or lost data.
     private static func reasonToRepeat(_ harmful: ProvenVerdict) -> Obstacle {
         let result =
             harmful.result == .failed
@@ -37,9 +32,6 @@ extension PromotionGate {
         return .drill("it is required, since run \(harmful.run) \(result)")
     }
 
-    /// Lists the extra cases of `Apply` that the policy requires: bad nights, and runs on real backups.
-    ///
-    /// - Parameter plain: The result of the ordinary `Apply`. It says which data the change touches.
     private func casesRequiredByPolicy(after plain: RequiredDrill.Case) -> [ChangeCase] {
         var required: [ChangeCase] = []
         // If no changed file could take effect in the lab, a bad night has nothing to test.
@@ -56,8 +48,6 @@ extension PromotionGate {
 
     /// Returns the earlier runs of `apply --after` that failed, or in which the user declared a loss of data.
     ///
-    /// `apply --after` applies a change to data that a drill has restored.
-    ///
     /// The result includes all such runs on the same base as this change, even those with different edits. Those edits
     /// may be an earlier version of this change, with the same bug.
     private func harmfulRunsOnRestoredData(in profile: String) -> [ProvenVerdict] {
@@ -67,8 +57,6 @@ extension PromotionGate {
             let usedRestoredData = verdict.changeCase.afterDrill != nil
             return isOnThisBase && usedRestoredData
         }
-        // `apply --bad-night` adds two variants: the change is applied twice, or is taken back. Ignore these variants
-        // unless the policy requires them.
         if !configuration.policy.badNightOfApplyMustPass { runs.removeAll { $0.changeCase.variant != nil } }
         return runs.filter { verdict in
             let lossesDeclaredByUser = verdict.change?.mayDiffer ?? []
@@ -94,9 +82,6 @@ extension PromotionGate {
         return result
     }
 
-    /// Describes each loss that the user allowed with `--may-differ`, for a person to approve.
-    ///
-    /// - Parameter afterDrill: The drill given to `--after`; nil without that option.
     private static func allowedLosses(in change: Verdict.ChangeReport, afterDrill: String?) -> [String] {
         // A person approves this exact text. `--after DRILL` may use a real backup, so the text includes the drill.
         // Then approving a loss of sample data does not also approve a loss of real data.
@@ -104,10 +89,6 @@ extension PromotionGate {
         return change.mayDiffer.sorted().map { "`\($0)` may be lost or changed\(suffix)" }
     }
 
-    /// Sorts two kinds of problem of an `Apply` run into those that need approval and those that are only warnings.
-    ///
-    /// The problems are changed files that had no effect in the lab, and scheduled jobs that still run although the
-    /// change has deleted their playbook task.
     private func unappliedFilesAndLeftoverJobs(of verdict: ProvenVerdict, in profile: String) -> (
         toApprove: [String], warnings: [String]
     ) {
@@ -116,15 +97,13 @@ extension PromotionGate {
         let jobs = leftoverJobs(after: verdict)
         let hasOldSchema = configuration.profiles[profile]?.version?.judgesChangesBySurvey == false
         guard hasOldSchema else { return (toApprove: untested + jobs, warnings: []) }
-        // A manifest with `schema: 3` or lower has milder rules. A person must approve only if those files have
-        // kept the change from passing.
+        // Under these milder rules, a person must approve only if those files have kept the change from passing.
         return (toApprove: verdict.lacksOnlyUnappliedParts ? untested : [], warnings: jobs)
     }
 
-    /// Reports the scheduled jobs that still run after `Apply`, but that a newly built lab does not have.
+    /// Deleting a task from a playbook does not remove the task's cron job from a running machine.
     ///
-    /// Deleting a task from a playbook does not remove the task's cron job from a running machine. So the lab of `Apply`
-    /// keeps the job. A drill's lab is built from scratch, and lacks the job. This function compares the two labs.
+    /// So the lab of `Apply` keeps the job, while a drill's lab is built from scratch and lacks it.
     private func leftoverJobs(after applied: ProvenVerdict) -> [String] {
         guard let jobsOfNewLab = newestPassedDrill(comparableTo: applied)?.scheduledJobs,
             let runningJobs = applied.scheduledJobs
@@ -135,9 +114,6 @@ extension PromotionGate {
         }
     }
 
-    /// Returns the newest passed drill with the same profile and provider as `applied`.
-    ///
-    /// The drill must have used the current files.
     private func newestPassedDrill(comparableTo applied: ProvenVerdict) -> ProvenVerdict? {
         let rowsOfProfile = configuration.map.rows.filter { $0.profile == applied.profile }
         let currentInputsOfEachDrill = rowsOfProfile.map(materials)
@@ -150,10 +126,6 @@ extension PromotionGate {
         }
     }
 
-    /// Returns hints that suggest the policy setting `realBackupsMustPass`.
-    ///
-    /// A drill can restore a real backup of production into the lab. With that setting, a change that touches the
-    /// restored data must also be tested on it. A hint is given for each such test that the gate does not yet require.
     func untriedRealBackups(in checks: [RequiredDrill]) -> [String] {
         var notes: [String] = []
         for check in checks {
@@ -169,8 +141,6 @@ extension PromotionGate {
     }
 
     /// Finds and judges the drills that restore the data touched by the change.
-    ///
-    /// For example, a change to a database requires that database's restore drill. Drills in `required` are left out.
     func restoringDrills(after checks: [RequiredDrill], besides required: [RequiredDrill]) -> [RequiredDrill]
     {
         var drills: [RequiredDrill] = []
@@ -199,7 +169,6 @@ extension PromotionGate {
             let pathsWithoutEffect = unappliedPaths(of: check)
             for touch in touches where classesWithoutOtherTest.contains(touch.changeClass) {
                 guard pathsWithoutEffect.contains(touch.path) else { continue }
-                // "The gate Plan" in this message is a check that previews a change to DNS.
                 reasons.append(
                     "\(touch.path) did not take effect in the lab, and class \(touch.changeClass) has no drill in "
                         + "\(GateConfiguration.mapFile); for DNS at a provider, require the gate Plan (docs/plan.md)"
@@ -209,7 +178,6 @@ extension PromotionGate {
         return reasons.distinct
     }
 
-    /// Returns the change classes that only this check covers in its profile.
     private func classesCoveredOnly(
         by check: RequiredDrill, among checks: [RequiredDrill]
     ) -> Set<ChangeClass> {
@@ -219,7 +187,6 @@ extension PromotionGate {
         return Set(check.classes).subtracting(coveredElsewhere)
     }
 
-    /// Returns the paths of the changed files that had no effect when this check applied the change to the lab.
     private func unappliedPaths(of check: RequiredDrill) -> [String] {
         let pathsInVerdict = check.countedVerdict?.change?.unappliedFiles ?? []
         guard let profile = configuration.profiles[check.profile] else { return pathsInVerdict }
@@ -231,13 +198,10 @@ extension PromotionGate {
 }
 
 extension RequiredDrill {
-    /// Whether a row of the map names this drill, with the same profile and section.
     fileprivate func isListed(in row: RecoveryMap.Row) -> Bool {
         profile == row.profile && drill == row.drill && section == row.section
     }
 
-    /// The verdict that reports the change's effects, taken from the first case; nil if there is no usable one.
-    ///
     /// If a change is applied in several ways, the first case is the ordinary `drillctl apply`.
     fileprivate var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
 }
@@ -252,6 +216,7 @@ extension RequiredDrill.Case {
 extension Verdict.ChangeReport {
     /// The changed files that will reach production, but that had no effect in the lab.
     ///
-    /// An object that the lab ignores, such as a NetworkPolicy, is listed like a file. An entry without a `reason` is a file that only people or drills read. Production does not get that file.
+    /// An object that the lab ignores, such as a NetworkPolicy, is listed like a file. An entry without a `reason` is a
+    /// file that only people or drills read.
     fileprivate var unappliedFiles: [String] { notApplied.filter { $0.reason != nil }.map(\.path).distinct }
 }

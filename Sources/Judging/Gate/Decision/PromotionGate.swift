@@ -4,11 +4,8 @@ import Evidence
 import Foundation
 import Runbooks
 
-/// Decides whether a change may be merged.
-///
-/// It reads no files. Everything that it needs is in the stored properties of this struct.
+/// Decides whether a change may be merged, without reading any file.
 struct PromotionGate: Sendable {
-    /// The rules, the policy, the map and the stand-ins.
     let configuration: GateConfiguration
     /// All verdicts, the oldest first.
     let verdicts: [ProvenVerdict]
@@ -16,7 +13,6 @@ struct PromotionGate: Sendable {
     var evidenceProblems: [String] = []
     /// One message for each runbook section that has no drill, in the runbooks that the change edits.
     var undrilledSections: [String] = []
-    /// Whether evidence counts only if a trusted key signed it.
     let requiresSignature: Bool
     /// The changed files that a person must approve, by the old rules or by the new ones.
     var pathsToApprove: [String] = []
@@ -26,7 +22,6 @@ struct PromotionGate: Sendable {
     var isOutcomeApproved = false
     /// The extra change classes that `--class` requires.
     var asked: Set<ChangeClass> = []
-    /// The present time, to compute the age of evidence.
     let now: Date
     /// Returns the digests of a drill's inputs (``Material``) after the change.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
@@ -63,13 +58,11 @@ struct PromotionGate: Sendable {
             drills: checks + drills + restoringDrills(after: checks, besides: drills), notes: notes)
     }
 
-    /// Returns a reason to refuse the change while these files still wait for a person's approval; otherwise empty.
     private func missingApproval(of paths: [String]) -> [String] {
         guard !paths.isEmpty, !areFilesApproved else { return [] }
         return ["a person has to decide, because the gate relies on: \(paths.joined(separator: ", "))"]
     }
 
-    /// Lists reasons to refuse the change: untested classes, sections and files, and damaged evidence.
     private func gapsInEvidence(
         for classes: [ChangeClass], in classification: Classification, checks: [RequiredDrill]
     ) -> [String] {
@@ -84,7 +77,6 @@ struct PromotionGate: Sendable {
         return reasons
     }
 
-    /// Judges each case of the drill in a row of the map, with the controls and variants that the policy requires.
     func state(of row: RecoveryMap.Row, for classes: [ChangeClass]) -> RequiredDrill {
         var cases: [RequiredDrill.Case] = []
         for name in row.cases {
@@ -109,19 +101,14 @@ struct PromotionGate: Sendable {
             requiresSignature: requiresSignature, now: now, changedFiles: changedFiles)
     }
 
-    /// Returns the rows of the map whose drills cover a change class.
     private func rows(covering changeClass: ChangeClass) -> [RecoveryMap.Row] {
         configuration.map.rows.filter { $0.changeClasses.contains(changeClass) }
     }
 
-    /// Whether a change class concerns all profiles.
-    ///
-    /// It does if all profiles share a changed file of that class, or if the user has named the class with `--class`.
     private func concernsAllProfiles(_ changeClass: ChangeClass, in classification: Classification) -> Bool {
         classification.sharedFileTouches(changeClass) || asked.contains(changeClass)
     }
 
-    /// Returns reasons to refuse the change if no drill and no check covers a class.
     private func missingDrills(
         for changeClass: ChangeClass, in classification: Classification, checks: [RequiredDrill]
     ) -> [String] {
@@ -145,7 +132,6 @@ struct PromotionGate: Sendable {
         for profile in classification.profiles(touching: changeClass).sorted() {
             let components = configuration.components(of: profile)
             for entry in components where entry.changeClasses.contains(changeClass) {
-                // `cannotRepresent` lists the faults for which this stand-in is not good enough. `*` means all faults.
                 let needsRealComponent = entry.cannotRepresent.contains("*")
                 guard needsRealComponent else { continue }
                 reasons.append(
@@ -156,7 +142,6 @@ struct PromotionGate: Sendable {
         return reasons
     }
 
-    /// Finds and judges the checks, such as `Apply` or `Parity`, that the policy requires for these change classes.
     private func requiredChecks(for classes: [ChangeClass], in classification: Classification)
         -> [RequiredDrill]
     {
@@ -173,7 +158,6 @@ struct PromotionGate: Sendable {
         return checks
     }
 
-    /// Whether a profile must pass a check, such as `Apply`, because of a change class.
     private func isRequired(
         _ check: String, of profile: String, for changeClass: ChangeClass, in classification: Classification
     ) -> Bool {
@@ -221,7 +205,6 @@ struct PromotionGate: Sendable {
         return required.map { state(of: $0.row, for: $0.classes) }
     }
 
-    /// Returns the map's rows for the drills that a change class requires.
     private func requiredRows(
         for changeClass: ChangeClass, in classification: Classification
     ) -> [RecoveryMap.Row] {
@@ -232,7 +215,6 @@ struct PromotionGate: Sendable {
         for rowsOfDrill in rowsByDrill.values {
             let rowsOfChangedProfiles = rowsOfDrill.filter { changedProfiles.contains($0.profile) }
             if !rowsOfChangedProfiles.isEmpty {
-                // The drill must pass in each changed profile that has it.
                 required += rowsOfChangedProfiles
             } else if classConcernsAllProfiles {
                 // For example, a file that all profiles share has changed. One profile is enough to test that file.
@@ -242,13 +224,10 @@ struct PromotionGate: Sendable {
         return required
     }
 
-    /// Chooses the profile in which a drill lacks the fewest verdicts, and returns that profile's rows.
-    ///
-    /// In a tie, the profile that comes first in the map is chosen.
+    /// The best profile is the one that lacks the fewest verdicts; in a tie, it is the one that comes first in the map.
     private func rowsOfBestProfile(among rows: [RecoveryMap.Row], for changeClass: ChangeClass)
         -> [RecoveryMap.Row]
     {
-        /// Returns a sort key for the rows of one profile: the number of cases without a verdict, then the line in the map.
         func rank(_ profileRows: [RecoveryMap.Row]) -> (missingCases: Int, line: Int) {
             let missingCases = profileRows.flatMap { state(of: $0, for: [changeClass]).missing }
             return (missingCases.count, profileRows[0].line)

@@ -6,7 +6,6 @@ import Runbooks
 ///
 /// Examples of checks are `Apply`, which applies the change, and `Parity`, which compares the lab with production.
 struct RequiredDrill: Sendable {
-    /// The state of one case.
     struct Case: Sendable {
         let name: String
         /// The reasons why no verdict counts; empty if a verdict counts.
@@ -28,7 +27,6 @@ struct RequiredDrill: Sendable {
         /// Whether the case is a bad-night variant of another case.
         var isVariant = false
 
-        /// Whether one of these actions would remove an obstacle of the case.
         func needs(anyOf remedies: Set<Obstacle.Remedy>) -> Bool {
             obstacles.contains { remedies.contains($0.remedy) }
         }
@@ -46,13 +44,10 @@ struct RequiredDrill: Sendable {
     /// The list says why the drill is required. It is empty if a change class already requires the drill.
     var touchedData: [String] = []
 
-    /// Whether this is the check `Apply`.
     var isApply: Bool { section == nil && drill == Verdict.applySuite }
 
-    /// The cases for which no verdict counts.
     var missing: [Case] { cases.filter { !$0.obstacles.isEmpty } }
 
-    /// The results that a person must approve, collected from all cases.
     var toApprove: [String] { cases.flatMap(\.toApprove).distinct }
 
     /// The digests of the DNS changes in the plans whose results a person must approve.

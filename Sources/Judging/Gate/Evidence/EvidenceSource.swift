@@ -33,12 +33,8 @@ struct EvidenceSource {
         return source
     }
 
-    /// Removes the temporary copies.
     func close() { try? FileManager.default.removeItem(at: temporaryFolder) }
 
-    /// Returns the evidence folders on this machine that the gate reads.
-    ///
-    /// - Parameter path: The value of `--evidence`; nil without that option.
     private static func localFolders(named path: String?, in project: String, readsOnlyBranch: Bool) throws
         -> [EvidenceStore]
     {
@@ -50,7 +46,6 @@ struct EvidenceSource {
             return [EvidenceStore(root: URL(filePath: path))]
         }
         let folder = EvidenceStore.standard(in: project)
-        // If DRILL_EVIDENCE names a folder, only that folder is read.
         let isNamedByEnvironment = folder.root != defaultFolder(in: project).root
         if isNamedByEnvironment { return [folder] }
         if readsOnlyBranch { return [] }
@@ -58,7 +53,6 @@ struct EvidenceSource {
         return [folder] + otherWorktrees.map(defaultFolder(in:))
     }
 
-    /// Returns the evidence folder that a worktree has when DRILL_EVIDENCE is not set.
     private static func defaultFolder(in worktree: String) -> EvidenceStore {
         EvidenceStore.standard(in: worktree, environment: [:])
     }
@@ -70,12 +64,10 @@ struct EvidenceSource {
         throws
     {
         var knownHashes = Set(folders.flatMap(\.allRecordHashes))
-        // A seal is the signed summary of one commit of the evidence branch. The largest commit often includes all the
-        // evidence of the smaller ones. So start with the largest, and the loop can often skip the others.
+        // The largest commit often includes all the evidence of the smaller ones, which can then be skipped.
         let largestFirst = branch.seals(by: keys).sorted { $0.recordCount > $1.recordCount }
         for seal in largestFirst {
-            // `heads` are the commit's newest records. Each record has the hash of the one before it. So a folder that
-            // has the newest records also has all the older ones.
+            // Each record has the hash of the one before it. So a folder with the newest records has all the older ones.
             let hasNewRecords = seal.heads.contains { !knownHashes.contains($0.hash) }
             guard hasNewRecords else { continue }
             let copy = EvidenceStore(root: temporaryFolder.appending(path: seal.tree))
@@ -87,11 +79,9 @@ struct EvidenceSource {
 }
 
 extension EvidenceSeal {
-    /// The number of evidence records in the commit that this seal describes.
     fileprivate var recordCount: Int { heads.map(\.count).reduce(0, +) }
 }
 
 extension EvidenceStore {
-    /// The hashes of the folder's records, both of verdicts and of controls.
     fileprivate var allRecordHashes: Set<String> { entryHashes.union(mutations.entryHashes) }
 }

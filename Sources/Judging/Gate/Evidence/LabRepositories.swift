@@ -38,9 +38,7 @@ struct LabRepositories {
 
     var isProjectChanged: Bool { project.repository.path == changed.repository.path }
 
-    /// Finds the repository that contains a folder, and the repository that has the profiles (the project).
-    ///
-    /// The two are often the same repository.
+    /// Finds the repository that contains a folder, and the project, which is often the same repository.
     ///
     /// - Parameter revision: The base of the change; nil for the repository's default branch.
     static func find(around folder: String, base revision: String?) throws -> LabRepositories {
@@ -56,10 +54,7 @@ struct LabRepositories {
         return LabRepositories(changed: changed, project: try findProject(of: changed))
     }
 
-    /// Returns the project, which is the repository that has the profiles and the gate's files.
-    ///
-    /// If the changed repository has `.gate/project.yml` in its base, that file names the project. Otherwise the changed
-    /// repository is itself the project.
+    /// If the base has `.gate/project.yml`, that file names the project; otherwise the changed repository is the project.
     private static func findProject(of changed: Member) throws -> Member {
         let repository = changed.repository
         if let link = try repository.text(ProjectLink.file, at: changed.base) {
@@ -90,11 +85,10 @@ struct LabRepositories {
             return try clone.repository.treeID(at: isChanged ? commit : clone.base)
         }
         let digestsOfInputs = try project.repository.subjects(at: projectCommit, profile: profile)
-        // `.plays` is the digest of the profile's own files. That entry always exists, so the result is never nil.
         return Digests.lab(plays: digestsOfInputs[.plays], clones: treeIDsOfClones)
     }
 
-    /// Finds the other repositories that each profile copies into its lab; `commit` is a commit of the project.
+    /// `commit` is a commit of the project.
     func clones(of configuration: GateConfiguration, at commit: String) throws -> ClonesByProfile {
         var byProfile: ClonesByProfile = [:]
         for profile in configuration.manifestProfiles {
@@ -103,7 +97,6 @@ struct LabRepositories {
         return byProfile
     }
 
-    /// Finds the other repositories (clones) that one profile copies into its lab; the keys are the clones' names.
     private func clones(of profile: String, at commit: String) throws -> [String: Member] {
         let repository = project.repository
         let materials = repository.profile(profile, at: commit)
@@ -123,7 +116,7 @@ struct LabRepositories {
         return members
     }
 
-    /// Lists the project's files below a folder at a commit, with paths relative to that folder.
+    /// The returned paths are relative to `folder`.
     private func projectPaths(below folder: String, at commit: String) throws -> [String] {
         let files = try project.repository.files(at: commit).filter { $0.path.hasPrefix(folder) }
         return files.map { file in
@@ -150,7 +143,6 @@ struct LabRepositories {
         return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)
     }
 
-    /// Returns the top folder of a repository; `relativePath` leads from `folder` to the repository.
     private static func locateRepository(at relativePath: String, from folder: String, beside changed: Member)
         throws -> String
     {

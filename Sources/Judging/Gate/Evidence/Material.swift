@@ -29,15 +29,10 @@ enum Material: String, CaseIterable {
     /// The code that runs the drills: drillctl's sources, or in a user's repository the version of drillctl.
     case harness
 
-    /// The group of files from which this input's digest is computed, such as the files that build the machines' image.
-    ///
-    /// It is nil if `ProfileMaterials.Part` has no group with the name of this enum case.
+    /// The group of files from which this input's digest is computed; nil if no group has the name of this case.
     var part: ProfileMaterials.Part? { .init(rawValue: rawValue) }
 
-    /// Converts a dictionary of digests with `String` keys into a dictionary with ``Material`` keys.
-    ///
-    /// A run saves one digest for each group of files (`ProfileMaterials.Part`), under the group's name. An entry with
-    /// any other key is dropped.
+    /// A run saves one digest for each group of files, under the group's name; an entry with any other key is dropped.
     static func digests(ofParts partDigests: [String: String]) -> [Material: String] {
         var digests: [Material: String] = [:]
         for material in allCases {
@@ -64,11 +59,9 @@ enum Material: String, CaseIterable {
         treeIDs.isEmpty ? nil : SourceDigest.of(treeIDs)
     }
 
-    /// Whether a file belongs to this input of a drill.
     func includes(_ path: String, profile: ProfileMaterials) -> Bool {
         switch self {
         case .plays:
-            // Despite its name, `plays` is not only the playbooks. It normally covers most of the profile's files.
             return profile.contains(path)
         case .parity:
             return path == "\(profile.folder)/parity.yml"

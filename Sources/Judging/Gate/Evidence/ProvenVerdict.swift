@@ -5,13 +5,9 @@ import Foundation
 ///
 /// The default values are cautious: the gate never accepts a verdict that still has them.
 struct ProvenVerdict: Sendable, Equatable {
-    /// The run's name.
     var run: String
-    /// The lab's profile.
     var profile: String
-    /// The name of the drill or the check.
     var drill: String
-    /// The name of the case.
     var `case`: String
     /// The kind of check that produced the verdict; nil for a drill.
     var kind: Verdict.Kind?
@@ -20,7 +16,6 @@ struct ProvenVerdict: Sendable, Equatable {
     /// For an applied change, the digest of the lab before the change; nil if that is unknown.
     var appliedTo: String?
     var result = Verdict.Result.unproven
-    /// The explanation of the result.
     var reason = Verdict.noVerdictYet
     /// The category of ``reason``, such as `memoryLimit`.
     var cause: Verdict.Cause?
@@ -30,15 +25,11 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultKind: String?
     /// Whether the fault was confirmed by a check that is independent of the code that injected it.
     var faultConfirmed = false
-    /// How many of the items that the fault damaged were excused from being restored, as a text such as `1 of 6`.
-    ///
-    /// The user declares such items under `mayDiffer` in the manifest. The value is nil if no item was excused.
+    /// How many of the damaged items `mayDiffer` excused from being restored, such as `1 of 6`; nil if none.
     var declared: String?
-    /// The effects of an applied change.
     var change: Verdict.ChangeReport?
     /// The number of jobs in each crontab, timer and CronJob of the lab; nil if the run took no survey of the lab.
     var scheduledJobs: [String: Int]?
-    /// The provider that ran the lab's machines.
     var provider: String?
     /// The commit that was checked out during the run.
     var commit = "unknown"
@@ -53,7 +44,6 @@ struct ProvenVerdict: Sendable, Equatable {
     var clones: [String: String] = [:]
     /// The digest of the manifest's entries for the case, the probes and the stores; nil if the run recorded none.
     var caseDigest: String?
-    /// Whether a trusted key signed the verdict.
     var isTrusted = false
     /// The id of the key that signed the verdict, for messages; nil if the verdict is unsigned.
     var signer: String?
@@ -76,6 +66,5 @@ struct ProvenVerdict: Sendable, Equatable {
     /// Whether the case is unproven only because parts of the change had no effect in the lab, and it names them.
     var lacksOnlyUnappliedParts: Bool { cause == .notApplied && change?.notApplied.isEmpty == false }
 
-    /// Whether the run used a clean working tree, and has a trusted signature if that is required.
     func isReliable(requiringSignature: Bool) -> Bool { !dirty && (isTrusted || !requiringSignature) }
 }

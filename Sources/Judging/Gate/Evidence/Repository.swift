@@ -26,7 +26,6 @@ struct Repository {
         path = String(decoding: top, as: UTF8.self).trimmingCharacters(in: .newlines)
     }
 
-    /// The id of the commit that a revision names.
     func commit(_ revision: String) throws(GateError) -> String {
         do throws(GateError) {
             let id = try git("rev-parse", "--verify", "--quiet", "--end-of-options", "\(revision)^{commit}")
@@ -43,7 +42,6 @@ struct Repository {
         try output("rev-parse", "--verify", "--end-of-options", "\(commit)^{tree}")
     }
 
-    /// Whether a commit is equal to another commit or is one of its ancestors.
     func isAncestor(_ commit: String, of other: String) -> Bool {
         (try? git("merge-base", "--is-ancestor", commit, other)) != nil
     }
@@ -156,7 +154,6 @@ struct Repository {
         return SourceDigest.of(digests)
     }
 
-    /// Runs git in the repository, and returns the bytes that it prints.
     func git(_ arguments: String...) throws(GateError) -> Data {
         try Self.git(arguments, in: path)
     }
@@ -175,7 +172,6 @@ struct Repository {
         return String(decoding: printed, as: UTF8.self).trimmingCharacters(in: .newlines)
     }
 
-    /// Runs git in the repository, and returns the lines of its output that are not empty.
     func outputLines(_ arguments: [String]) throws(GateError) -> [String] {
         try output(arguments).split(separator: "\n").map(String.init)
     }

@@ -23,25 +23,21 @@ extension Repository {
         inputDigests[.plays] = try digestOfPlays(of: profile, at: commit)
         let parity = try contents("\(profile.folder)/parity.yml", at: commit)
         inputDigests[.parity] = parity.map { SourceDigest.of(content: $0) } ?? "none"
-        // `.harness` identifies drillctl itself. In drillctl's own repository, that digest comes from its source files.
-        // A user's repository lacks those files, so use drillctl's version number.
+        // A user's repository lacks the source files of drillctl, so its version number identifies it instead.
         if profile.isUsers { inputDigests[.harness] = PackageVersion.digest }
-        // `runbook.files` lists the scripts and other files that the runbook's steps may use.
         if let runbook = try? runbookSettings(of: name, at: commit), !runbook.files.isEmpty {
             inputDigests[.runbookFiles] = try digestOfFiles(of: runbook, in: profile, at: commit)
         }
         return inputDigests
     }
 
-    /// Computes one digest of the playbooks and of the other files that all verdicts of a profile depend on.
     private func digestOfPlays(of profile: ProfileMaterials, at commit: String) throws(GateError) -> String {
         try preloadYAML(at: commit)
         let paths = try regularFiles(at: commit).map(\.path)
         let labFiles = try LabFiles(of: profile, inProject: paths, links: links(at: commit)) { path in
             try? text(path, at: commit)
         }
-        // `binding()` lists the files that the verdicts depend on. It also finds files that `profile.contains` leaves
-        // out, such as a Markdown file that a playbook reads.
+        // The verdicts may depend on more than the profile's usual files, such as a Markdown file that a playbook reads.
         let dependencies = Set(labFiles.binding().map(profile.path))
         let digestsByPath = try digests(at: commit) { path in
             dependencies.contains(path) || profile.contains(path)
@@ -49,7 +45,7 @@ extension Repository {
         return profile.digest(of: digestsByPath)
     }
 
-    /// Computes the digest of the files that a runbook's steps may call; `runbook.files` must not be empty.
+    /// `runbook.files` must not be empty.
     private func digestOfFiles(of runbook: RunbookSettings, in profile: ProfileMaterials, at commit: String)
         throws(GateError) -> String
     {

@@ -2,7 +2,6 @@ import Evidence
 import Runbooks
 import StrictYAML
 
-/// Reads the profiles of a commit.
 extension Repository {
     /// Returns the profiles' names, which are the names in `Fixtures/` and `drills/`; `drills/prod` gives `prod`.
     func profiles(at commit: String) throws(GateError) -> [String] {
@@ -13,7 +12,6 @@ extension Repository {
         }
     }
 
-    /// Finds a profile's files at a commit.
     func profile(_ name: String, at commit: String) -> ProfileMaterials {
         ProfileMaterials(profile: name) { try? text($0, at: commit) }
     }

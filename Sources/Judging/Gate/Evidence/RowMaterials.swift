@@ -2,7 +2,6 @@ import Runbooks
 
 /// The digests of each drill's inputs (``Material``) at one commit, looked up by the drill's row in the map.
 struct RowMaterials: Sendable {
-    /// For each profile name, the digests that all its drills share, such as the digest of the playbooks.
     private let profileMaterials: [String: [Material: String]]
     private let map: RecoveryMap?
     private var runbooks: [String: Runbook] = [:]
@@ -11,8 +10,6 @@ struct RowMaterials: Sendable {
     /// Reads the map and the runbooks of a commit; one that cannot be parsed is treated as missing.
     ///
     /// Each runbook is also read with CRLF line endings, because a drill may have run in a checkout that has them.
-    ///
-    /// - Parameter profileMaterials: The digests of the inputs that all drills of a profile share, by the profile's name.
     init(in repository: Repository, at commit: String, profileMaterials: [String: [Material: String]]) throws
     {
         self.profileMaterials = profileMaterials
@@ -24,7 +21,6 @@ struct RowMaterials: Sendable {
         }
     }
 
-    /// Returns the digests of the inputs of a row's drill: its profile's files, its runbook section and the row itself.
     func materials(of row: RecoveryMap.Row) -> [Material: String] {
         var materials = profileMaterials[row.profile] ?? [:]
         materials[.section] = sectionDigest(of: row, in: runbooks)
@@ -34,10 +30,9 @@ struct RowMaterials: Sendable {
         return materials
     }
 
-    /// Returns a table that translates the digest of a section with CRLF line endings into the section's normal digest.
+    /// Git can convert line endings to CRLF when it checks out the runbook.
     ///
-    /// Git can convert line endings to CRLF when it checks out the runbook. A verdict then records the CRLF digest,
-    /// although the section is unchanged. With this table, such a verdict still counts.
+    /// A verdict then records the CRLF digest, although the section is unchanged. With this table, it still counts.
     func sectionDigestsByCRLFDigest(of rows: [RecoveryMap.Row]) -> [String: String] {
         var digests: [String: String] = [:]
         for row in rows {

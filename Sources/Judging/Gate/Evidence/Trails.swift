@@ -3,7 +3,6 @@ import Foundation
 
 /// The verified evidence of all worktrees and machines, merged into one list of cases.
 struct Trails {
-    /// The result of verifying the records of one evidence folder: its cases, and the errors that were found.
     private struct Trail {
         var cases: [TrailCase] = []
         var problems: [String] = []
@@ -17,8 +16,7 @@ struct Trails {
                 cases = trail.cases
                 problems = trail.problems.map(\.description)
             } catch let error as EvidenceError where error.code == .noTrail {
-                // An empty folder is normal. But `head` is the saved hash of a record that was here earlier.
-                // If the caller has such a hash, the evidence has been lost.
+                // An empty folder is normal. But if a record was here earlier, the evidence has been lost.
                 if head != nil { problems = [Trails.noEvidence] }
             } catch {
                 throw GateError("the evidence cannot be read: \(error)")
@@ -31,7 +29,6 @@ struct Trails {
     private let source: EvidenceSource
     private let keys: Set<PublicKey>
     private var trails: [(store: EvidenceStore, cases: [TrailCase])] = []
-    /// The errors from verifying all evidence folders.
     private(set) var problems: [String] = []
 
     /// Verifies each evidence folder of a source.
@@ -52,9 +49,7 @@ struct Trails {
         }
     }
 
-    /// Returns the evidence folder that contains the record `head`.
-    ///
-    /// If none does, it returns the first folder. Verifying that folder then reports the missing record.
+    /// If no folder contains `head`, the first is returned, so that verifying it reports the missing record.
     private static func store(toVerifyAgainst head: ChainHead, among stores: [EvidenceStore])
         -> EvidenceStore?
     {
@@ -64,7 +59,7 @@ struct Trails {
     /// The cases of drills and checks, the oldest first.
     var cases: [TrailCase] { Self.merged(trails.map(\.cases)).filter { $0.entry.shelf == .verdicts } }
 
-    /// Returns the controls (cases with an empty section), the oldest first, and any errors in their records.
+    /// Returns the controls, the oldest first, and any errors in their records.
     func controls() throws(GateError) -> (cases: [TrailCase], problems: [String]) {
         var controlsOfEachFolder: [[TrailCase]] = []
         var problems: [String] = []
@@ -91,24 +86,18 @@ struct Trails {
         return (Self.controls(in: controlsOfEachFolder, startedAfter: cutoffTimes.max()), problems)
     }
 
-    /// Returns the run of the newest case that a trusted key has signed.
-    ///
     /// If the project has no trusted keys, unsigned cases count too.
     private func newestTrustedRun(among cases: [TrailCase]) -> RunRecord? {
         cases.last { keys.isEmpty || $0.isTrusted }?.run
     }
 
-    /// Picks the controls (cases with an empty section) from the cases of several evidence folders, the oldest first.
-    ///
-    /// - Parameter cutoff: Only the controls that started after this time are returned. Pass nil to get all controls.
+    /// Returns all controls if `cutoff` is nil.
     private static func controls(in chains: [[TrailCase]], startedAfter cutoff: Timestamp?) -> [TrailCase] {
         let controls = merged(chains).filter { $0.verdict.mutation == Verdict.emptySection }
         guard let cutoff else { return controls }
         return controls.filter { cutoff < $0.verdict.started }
     }
 
-    /// Merges the cases of several evidence folders into one list without duplicates, the oldest first.
-    ///
     /// Two folders begin with the same cases if one is a copy of the other, or was restored from a backup of it.
     private static func merged(_ chains: [[TrailCase]]) -> [TrailCase] {
         withoutDuplicates(sortedByTime(chains))
@@ -140,10 +129,9 @@ struct Trails {
         return times
     }
 
-    /// Removes the cases that appear twice because an evidence folder was copied.
+    /// If a folder was copied while a case was running, the copy shows that case as interrupted.
     ///
-    /// If the folder was copied while a case was running, the copy shows that case as interrupted. The original shows
-    /// it as finished. Only the finished case is kept.
+    /// The original shows it as finished, and only the finished case is kept.
     private static func withoutDuplicates(_ cases: [TrailCase]) -> [TrailCase] {
         let finishedIDs = Set(cases.filter { !$0.isCutOff }.map(identity))
         var seen: Set<String> = []
@@ -165,7 +153,6 @@ struct Trails {
 }
 
 extension EvidenceSource {
-    /// Whether an evidence folder is a temporary copy of a commit of the evidence branch.
     fileprivate func isCopy(_ store: EvidenceStore) -> Bool { copies.contains { $0.root == store.root } }
 
     /// Returns the start of an error message, which names the evidence folder; empty for the main folder.

@@ -7,11 +7,9 @@ import Foundation
 /// from git. That is done only if the commit is in the change's history, because CI may not have other commits.
 struct VerdictReader {
     private let lab: LabRepositories
-    /// Maps the digest of a section with CRLF line endings to the digest of the section as git stores it.
     private let sectionDigestsByCRLFDigest: [String: String]
-    /// The cached results of ``materialsInGit(at:of:)``, by commit and profile.
+    /// The keys of both caches are a commit and a profile.
     private var cachedMaterials: [String: [Material: String]?] = [:]
-    /// The cached results of ``labDigest(at:of:)``, by commit and profile.
     private var cachedLabDigests: [String: String?] = [:]
 
     init(in lab: LabRepositories, sectionDigestsByCRLFDigest: [String: String]) {
@@ -19,23 +17,18 @@ struct VerdictReader {
         self.sectionDigestsByCRLFDigest = sectionDigestsByCRLFDigest
     }
 
-    /// Converts a recorded case into a verdict, including the digests of the inputs that its run used.
     mutating func read(_ trailCase: TrailCase) -> ProvenVerdict {
         var proven = Self.verdict(of: trailCase)
         let recorded = trailCase.run?.digests
         proven.clones = recorded?.clones ?? [:]
         proven.materials = materials(of: trailCase, readAs: proven)
         if let base = trailCase.verdict.base {
-            // Compute the base lab's digest from git. If the commit is not available, use the digest that the run
-            // saved.
             proven.appliedTo = labDigest(at: base, of: proven.profile) ?? recorded?.builtFrom
         }
         return proven
     }
 
-    /// Collects the digests of the inputs that a case's run used; nil if they are neither recorded nor available from git.
-    ///
-    /// - Parameter proven: The verdict that the caller has already read from `trailCase`.
+    /// Returns nil if the digests are neither recorded nor available from git.
     private mutating func materials(
         of trailCase: TrailCase, readAs proven: ProvenVerdict
     ) -> [Material: String]? {
@@ -51,7 +44,6 @@ struct VerdictReader {
         return materials
     }
 
-    /// Adds the digests of a drill's inputs that are saved in the record of a single case, and not with its whole run.
     private func addDigests(storedWith trailCase: TrailCase, to inputDigests: inout [Material: String]) {
         let record = trailCase.statement
         for input in Material.allCases {
@@ -62,14 +54,11 @@ struct VerdictReader {
         if let section = inputDigests[.section], let digestInGit = sectionDigestsByCRLFDigest[section] {
             inputDigests[.section] = digestInGit
         }
-        // `.harness` identifies the drillctl that ran the case. The caller has set it only if the repository contains
-        // drillctl's sources. Otherwise take the digest of drillctl's version from the case's record.
+        // If the repository lacks drillctl's sources, the digest of drillctl's version identifies the harness.
         if inputDigests[.harness] == nil { inputDigests[.harness] = record.digest(of: .harness) }
     }
 
-    /// Computes the digests of a profile's inputs from git; nil if the commit is not in the project's history.
-    ///
-    /// This is for runs of old versions of drillctl, which recorded only their commit. Each result is cached, even nil.
+    /// Returns nil if the commit is not in the project's history.
     private mutating func materialsInGit(at commit: String, of profile: String) -> [Material: String]? {
         let key = "\(commit) \(profile)"
         if let cached = cachedMaterials[key] { return cached }
@@ -103,7 +92,6 @@ struct VerdictReader {
         return proven
     }
 
-    /// Copies what a case tested, how it ended, and when.
     private static func copyResult(of verdict: Verdict, to proven: inout ProvenVerdict) {
         proven.kind = verdict.kind
         proven.changeCase = ChangeCase(of: verdict)
@@ -114,14 +102,12 @@ struct VerdictReader {
         proven.faultKind = verdict.fault?.kind
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
         proven.change = verdict.change
-        // A manifest can declare that a drill need not restore some damaged items. `declaredShare` says how many, as a
-        // text such as `1 of 6`. It is copied only for drills, because the report of a change has its own list.
+        // Only a drill needs this, because the report of a change has its own list.
         if verdict.change == nil { proven.declared = verdict.survey?.declaredShare }
         proven.finished = verdict.finished?.date
         proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)
     }
 
-    /// Copies which revision a case ran with, and who signed its record.
     private static func copyOrigin(of trailCase: TrailCase, to proven: inout ProvenVerdict) {
         proven.commit = trailCase.statement.digest(of: .commit) ?? "unknown"
         proven.caseDigest = trailCase.statement.digest(of: .drill)
@@ -130,7 +116,6 @@ struct VerdictReader {
         proven.signer = trailCase.signer?.id
     }
 
-    /// Copies the facts about the lab in which a case ran, such as its stand-ins and its isolation.
     private static func copyLabFacts(of trailCase: TrailCase, to proven: inout ProvenVerdict) {
         let verdict = trailCase.verdict
         proven.provider = verdict.sandbox.provider
@@ -142,7 +127,6 @@ struct VerdictReader {
         proven.isolationProblem = isolationProblem(trailCase.run, verdict)
     }
 
-    /// Explains why a run's isolation is not proven; nil if all its isolation checks passed.
     private static func isolationProblem(_ run: RunRecord?, _ verdict: Verdict) -> String? {
         guard let run else { return "isolation was not proven: its record is gone" }
         if run.wallLowered || verdict.sandbox.wallLowered == true {

@@ -6,11 +6,8 @@ import Ledger
 /// It is used only for cases that are defined in `profile.yml`. All times are seconds since the start of the case.
 struct AllowedLoss {
     let store: String
-    /// The time at which the fault was injected.
     let injected: Double
-    /// The time at which the fault was confirmed.
     let confirmed: Double
-    /// The time at which the section ended.
     let followed: Double
     /// The time from which writes may be lost; nil if all writes from before the fault must survive.
     ///
@@ -27,8 +24,6 @@ struct AllowedLoss {
     /// The result is nil if the case allows no loss, or if every write in `lost` was sent too late to be allowed.
     func end(of lost: [WriteHistory.Write]) -> Double? {
         guard allowsAnyLoss else { return nil }
-        // A case lists a store under `discards` if the restore is expected to erase writes made after the fault.
-        // The store is then allowed to lose writes that were sent before the section ended.
         let latestAllowedSendTime = discards ? followed : confirmed
         let allowedLosses = lost.filter { $0.sent <= latestAllowedSendTime }
         guard let endOfLastLostWrite = allowedLosses.map(\.ended).max() else { return nil }
@@ -37,10 +32,8 @@ struct AllowedLoss {
         return max(endOfLastLostWrite, injected)
     }
 
-    /// Whether the store may lose any writes, either from before the fault or from after it.
     private var allowsAnyLoss: Bool { since != nil || discards }
 
-    /// Explains how many writes are lost, when they were made, and why the loss is not allowed.
     func words(for lost: [WriteHistory.Write]) -> Explanation {
         // Only an acknowledged write can be lost. So if the first write after the fault is lost, the store was still
         // working after the fault, and the section must have erased that write.
@@ -52,8 +45,6 @@ struct AllowedLoss {
         return Explanation(oldestFirst.map { reason, writes in describe(writes, reason: reason) })
     }
 
-    /// Explains that the section has destroyed writes in a store that kept working during the fault.
-    ///
     /// The advice does not suggest `allowedLoss` or `discards`, because these settings would hide the section's mistake.
     private func needlessRollback(losing count: Int) -> Explanation {
         Explanation(
@@ -63,7 +54,6 @@ struct AllowedLoss {
             ], next: "restore only what was damaged")
     }
 
-    /// Describes a group of lost writes, together with the reason why their loss is not allowed.
     private func describe(_ writes: [WriteHistory.Write], reason: String) -> String {
         let first = relativeToFault(writes[0].ended)
         let last = relativeToFault(writes[writes.count - 1].ended)
@@ -97,7 +87,6 @@ struct AllowedLoss {
     /// Returns the start of the period in which this write may be lost; nil if the case allows no such period for it.
     private func startOfAllowedLoss(for write: WriteHistory.Write) -> Double? {
         if let since { return since }
-        // A store that the case lists under `discards` is allowed to lose writes from the time of the fault onwards.
         return discards && write.ended >= injected ? injected : nil
     }
 }

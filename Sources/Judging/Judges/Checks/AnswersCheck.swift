@@ -6,31 +6,25 @@ import Surveys
 
 /// Checks the answers of the services: working requests must still work, and refused requests must still be refused.
 struct AnswersCheck: Check {
-    /// The largest number of answers that the reason of a failure lists.
-    ///
-    /// If more answers than this fail on one port, the advice is to put the whole port into `mayDiffer`.
-    private static let listLimit = 4
+    private static let maxListedAnswers = 4
 
     private let judged: JudgedCase
     private let asked: AnswersRecord
     /// For each round of requests, the comparison of its answers with those from before the change or the fault.
     private let comparisons: [AnswerComparison]
 
-    /// Compares each round of answers with the answers from before the change or the fault.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let asked = judged.record.answers, !asked.rounds.isEmpty else { return CheckResult() }
         let comparisons = asked.rounds.map { AnswerComparison(of: $0.answers, with: asked.base) }
         let check = AnswersCheck(judged: judged, asked: asked, comparisons: comparisons)
         check.fill(&verdict)
         let usedEntriesOfMayDiffer = check.differences.flatMap { $0.entries(among: judged.declarations) }
-        // With a manifest that is older than `schema: 4`, the objections of this check are only warnings.
         return CheckResult(
             name: "answers", objections: [check.failure, check.doubt].compactMap(\.self),
             success: check.success, usedDeclarations: usedEntriesOfMayDiffer,
             isEnforced: judged.isEnforced && judged.record.rules?.schema.accountsForDamage == true)
     }
 
-    /// The answers that have changed, collected from all rounds of requests without duplicates.
     private var differences: [AnswerDifference] {
         var collected: [AnswerDifference] = []
         for comparison in comparisons {
@@ -45,18 +39,15 @@ struct AnswersCheck: Check {
         }
         let haveEarlierChecksPassed = judged.record.holds
         // After a failed check, services may be down, so most changed answers say nothing new. But a security hole is
-        // always reported: `.opened` means that a service now accepts a request that it used to refuse.
+        // always reported.
         return collected.filter { haveEarlierChecksPassed || $0.weight == .opened }
     }
 
-    /// Whether an error appeared in a service's log in every round of requests.
-    ///
     /// An error that appears only sometimes may have nothing to do with the change or the recovery.
     private func isPersistent(_ error: Answer) -> Bool {
         let hadErrorsBefore = asked.base.hasErrors(in: error.label)
         let hasOnlyOneRound = asked.rounds.count < 2
-        // This service logged errors even before the change or the fault. One round of requests is then too little
-        // to show that an error is persistent.
+        // If the service logged errors before, one round is too little to show that an error is persistent.
         if hadErrorsBefore, hasOnlyOneRound { return false }
         return asked.rounds.allSatisfy { $0.answers.has(error) }
     }
@@ -78,12 +69,11 @@ struct AnswersCheck: Check {
             ? "the base has nothing that could be asked" : "asked before and after: \(summary)"
     }
 
-    /// The objection that some answers have become worse; nil if none has, or if `mayDiffer` allows them all.
     private var failure: Objection? {
         let failures = differences.filter { $0.isFailure && !isDeclared($0) }
         guard let first = failures.first else { return nil }
-        var facts = failures.prefix(Self.listLimit).map(\.sentence)
-        let unlistedCount = failures.count - Self.listLimit
+        var facts = failures.prefix(Self.maxListedAnswers).map(\.sentence)
+        let unlistedCount = failures.count - Self.maxListedAnswers
         if unlistedCount > 0 { facts.append("\(unlistedCount) more answers differ") }
         let failedRounds = rounds(failing: first.answer)
         // The last round of requests is sent after the reboot. So if a request failed only in earlier rounds, the
@@ -101,7 +91,6 @@ struct AnswersCheck: Check {
         return objection.led(by: firstFailedRound > 0 ? "after the jobs and \(judged.record.restart), " : "")
     }
 
-    /// Returns the indices of the rounds in which the same request got an answer that fails the case.
     private func rounds(failing answer: Answer) -> [Int] {
         comparisons.indices.filter { round in
             comparisons[round].differences.contains { difference in
@@ -110,24 +99,20 @@ struct AnswersCheck: Check {
         }
     }
 
-    /// The objection that some requests were answered before the change or the fault, but could not be sent again.
     private var doubt: Objection? {
         let unasked = comparisons.flatMap(\.unasked).map(\.words).distinct
         guard !unasked.isEmpty, judged.record.holds else { return nil }
         return .unproven(.answers, "what the base has answered could not be asked again: \(unasked.inWords)")
     }
 
-    /// Returns the `mayDiffer` entry to suggest for a failed answer.
-    ///
-    /// This is usually the answer's label. If many requests have stopped working on one port, it is the port's label.
+    /// If many requests have stopped working on one port, the whole port is suggested for `mayDiffer`.
     private func entry(allowing failure: AnswerDifference, among failures: [AnswerDifference]) -> String {
         let hasStoppedWorking = failure.weight == .lost
         guard hasStoppedWorking, let port = failure.answer.portLabel else { return failure.answer.label }
         let failuresOnPort = failures.count { $0.answer.portLabel == port }
-        return failuresOnPort > Self.listLimit ? port : failure.answer.label
+        return failuresOnPort > Self.maxListedAnswers ? port : failure.answer.label
     }
 
-    /// Advises the user to correct the section or the change, or else to allow these failures with `mayDiffer`.
     private func advice(on failures: [AnswerDifference]) -> String {
         let entries = failures.map { entry(allowing: $0, among: failures) }.distinct
         guard judged.isChange else {
@@ -138,7 +123,6 @@ struct AnswersCheck: Check {
         return "Correct the change. Only if you mean this, add \(entries.asMayDifferOptions)"
     }
 
-    /// Adds the warnings, the effects and the notes of this check to the verdict.
     private func fill(_ verdict: inout Verdict) {
         for warning in warningsOnFirewalls + warnings { verdict.warn(warning) }
         for difference in differences {
@@ -167,9 +151,7 @@ struct AnswersCheck: Check {
         }
     }
 
-    /// The warnings about answers that differ but do not fail the case.
-    ///
-    /// If many answers differ in the same way, they share one warning. Otherwise they would crowd out the other warnings.
+    /// Many answers that differ in the same way share one warning, so that they do not crowd out other warnings.
     private var warnings: [String] {
         let all = differences.filter { $0.weight == .warning && !isDeclared($0) }
         // Ports matter most, and errors in logs least.
@@ -179,14 +161,12 @@ struct AnswersCheck: Check {
         let byDetail = Dictionary(grouping: doubtful, by: \.detail)
         return doubtful.compactMap { difference in
             let alike = byDetail[difference.detail, default: []]
-            guard alike.count > Self.listLimit else { return "\(difference.sentence)." }
-            // Many answers differ in the same way. Warn only about the first one, and say how many others there are.
+            guard alike.count > Self.maxListedAnswers else { return "\(difference.sentence)." }
             guard difference.answer.label == alike[0].answer.label else { return nil }
             return "\(difference.sentence). The same is true of \(alike.count - 1) more."
         }
     }
 
-    /// Converts a differing answer into an entry of the change's list of effects; nil if it does not belong in that list.
     private func effect(of difference: AnswerDifference) -> Verdict.ChangeReport.Effect? {
         let answer = difference.answer
         if difference.isFailure {
@@ -199,7 +179,6 @@ struct AnswersCheck: Check {
         return .init(.changed, answer.label, difference.detail)
     }
 
-    /// Adds notes about the answers that could not be compared in full.
     private func noteLimits(in verdict: inout Verdict) {
         // The built-in cluster's own programs say nothing about production.
         let ownUnits = judged.record.survey?.origins?.ofTheBase ?? []
@@ -225,15 +204,12 @@ struct AnswersCheck: Check {
 }
 
 extension Verdict.ChangeReport {
-    /// Adds an effect at the end of the effects of the same kind.
     mutating func insert(_ effect: Effect) {
         effects = (effects + [effect]).orderedByKind
     }
 }
 
 extension [Verdict.ChangeReport.Effect] {
-    /// The effects in the order of their kinds.
-    ///
     /// Effects of the same kind keep their order.
     var orderedByKind: Self {
         Element.Kind.allCases.flatMap { kind in

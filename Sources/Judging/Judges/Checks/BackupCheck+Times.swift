@@ -2,8 +2,6 @@ import Basics
 import Evidence
 import Surveys
 
-/// Checks the schedules of the backup jobs.
-///
 /// A backup must start as often as the manifest's `backupEvery` says, or as often as it did before.
 extension BackupCheck {
     /// One problem for each backup job that now runs less often than before, and less often than `backupEvery` demands.
@@ -17,8 +15,7 @@ extension BackupCheck {
         }
     }
 
-    /// One problem for each backup job whose schedule has changed, if the lab cannot understand the old or the new
-    /// schedule.
+    /// One problem for each changed schedule of a backup job, if the old or the new schedule cannot be understood.
     var unreadSchedules: [Gap] {
         before.jobs.filter(isBackup).compactMap { old in
             guard let new = successor(of: old), new.unreadSchedule != old.unreadSchedule,
@@ -28,7 +25,6 @@ extension BackupCheck {
         }
     }
 
-    /// Warnings about jobs that run less often, schedules that could not be read, and data that is saved too rarely.
     var warningsOnTimes: [String] {
         let rareBackupLabels = rareBackups.map(\.what)
         var warnings: [String] = []
@@ -51,9 +47,7 @@ extension BackupCheck {
         return warnings
     }
 
-    /// Whether a job saves data, or may do so.
-    ///
-    /// For some data, the lab cannot see which job reads it. Any job that writes a copy may be the backup of that data.
+    /// For some data, the lab cannot see which job reads it, so any job that writes a copy may be its backup.
     private func isBackup(_ job: SavedData.Job) -> Bool {
         before.parts.contains { part in
             let maySaveUnseen = job.leavesCopy && !part.isWatched
@@ -70,7 +64,6 @@ extension BackupCheck {
         let runsLessOften = pauseOfJob.now > pauseOfJob.was
         guard runsLessOften else { return [] }
         let pauses = pausesOfData(savedBy: job)
-        // If it is unknown how often the data is saved, use the time between two runs of this job instead.
         return pauses.isEmpty ? [pauseOfJob] : pauses
     }
 

@@ -20,7 +20,6 @@ struct BackupCheck {
         var kind = Kind.endedBackup
         /// The label of the data or of the job.
         let what: String
-        /// The description of the problem.
         let words: String
         /// The text that the user can add to `mayDiffer` to allow this problem.
         ///
@@ -53,7 +52,7 @@ struct BackupCheck {
             guard let failure = successor(of: old)?.failure else { continue }
             let words = "fails now: \(failure)"
             if old.leavesCopy {
-                // This job used to write a copy of something, so we assume that it is a backup. Now it fails.
+                // A job that used to write a copy of something is taken for a backup.
                 failedBackups.append(Gap(what: "job \(old.name)", words: words))
             } else if old.failure == nil {
                 brokenJobs.append(Gap(kind: .brokenJob, what: old.label(as: "job"), words: words))
@@ -62,14 +61,12 @@ struct BackupCheck {
         return dataGaps + failedBackups + rareBackups + brokenJobs
     }
 
-    /// The problems with jobs and backups that do not fail the change, with those that endanger old data first.
+    /// The warnings that concern old data come first.
     var warnings: [String] {
         let warningsOnOldData = warningsOnCleanUpJobs + warningsOnLocalBackups + warningsOnRemovedJobs
         return warningsOnOldData + warningsOnFailingJobs + warningsOnTimes + warningsOnNewData
     }
 
-    /// Warnings about new data that no job saves.
-    ///
     /// Data that has only moved is not new.
     private var warningsOnNewData: [String] {
         let knownLabels = Set(before.parts.map(\.label))
@@ -81,7 +78,6 @@ struct BackupCheck {
         return unsavedParts.map { "`\($0.label)` is new data, and no job was seen to save it." }
     }
 
-    /// Warnings about backups that used to be copied to another machine, and now stay on the machine of their data.
     private var warningsOnLocalBackups: [String] {
         let remoteBefore = before.parts.filter(\.isElsewhere).map(\.label)
         let localNow = after.parts.filter { part in
@@ -90,7 +86,6 @@ struct BackupCheck {
         return localNow.map { "The backup of `\($0.label)` no longer leaves its machine." }
     }
 
-    /// Warnings about failing jobs that are new, or that already failed before the change.
     private var warningsOnFailingJobs: [String] {
         var warnings: [String] = []
         for job in after.jobs {
@@ -105,7 +100,6 @@ struct BackupCheck {
         return warnings
     }
 
-    /// Warnings about removed jobs that were not seen to save any data.
     private var warningsOnRemovedJobs: [String] {
         let knownBackups = before.parts.flatMap(\.jobs) + before.parts.compactMap(\.likelyJob)
         let removedJobs = before.jobs.filter { successor(of: $0) == nil && !knownBackups.contains($0.id) }
@@ -137,7 +131,6 @@ struct BackupCheck {
         }
     }
 
-    /// Whether the job is new, which means that no earlier job had the same name and the same command.
     func isNew(_ job: SavedData.Job) -> Bool { !before.jobs.contains { $0.id == job.id } }
 
     /// The labels of the databases, volumes and folders that no job was seen to save, before or after the change.
@@ -149,15 +142,12 @@ struct BackupCheck {
         return unsavedBefore.map(\.label).filter { unsavedNow.contains($0) }
     }
 
-    /// The text that the verdict shows if all backups and jobs still work as well as before.
     var success: String {
         let saved = after.parts.filter { !data.ids.isDisjoint(with: $0.saved) }.map(\.label)
         return saved.isEmpty ? "no job was seen to save data" : "these are saved: \(saved.inWords)"
     }
 
     /// Returns the labels of the data whose backup job has changed, or may have changed.
-    ///
-    /// - Parameter effects: The effects of the change, which show the changed systemd units and CronJobs.
     func labelsOfDataWithChangedBackup(given effects: [Effect]) -> Set<String> {
         let changedBackupJobs = before.jobs.filter { job in job.leavesCopy && hasChanged(job, by: effects) }
         let changedJobIDs = Set(changedBackupJobs.map(\.id))
@@ -169,18 +159,15 @@ struct BackupCheck {
         return Set(affectedData.map(\.label))
     }
 
-    /// Returns the databases and other data that these jobs may back up without the lab noticing.
     private func partsPerhapsSaved(by jobIDs: Set<String>) -> [SavedData.Part] {
         let jobsSeenToSaveData = before.parts.flatMap(\.jobs)
         if jobIDs.isSubset(of: jobsSeenToSaveData) { return [] }
-        // The lab recognises a backup by the files that a job reads. For some data, such as Redis keys in memory, that
-        // does not work (`isWatched` is false). A job that was not seen to save anything may be saving such data.
+        // The lab recognises a backup by the files that a job reads. That does not work for some data, such as Redis
+        // keys in memory. A job that was not seen to save anything may be saving such data.
         return before.parts.filter { !$0.isWatched }
     }
 
     /// Whether a job is gone, fails, reads a file that the change wrote, or has a changed systemd unit or CronJob.
-    ///
-    /// - Parameter effects: The effects of the change, which show the changed units and CronJobs.
     private func hasChanged(_ old: SavedData.Job, by effects: [Effect] = []) -> Bool {
         guard let new = after.jobs.first(where: { $0.id == old.id }) else { return true }
         if new.failure != nil || new.readsChangedFile { return true }
@@ -188,7 +175,6 @@ struct BackupCheck {
         return effects.contains { effect in isDefinition(named: effect.item.name, of: old) }
     }
 
-    /// Whether the surveyed item with this name is the systemd unit file or the CronJob that defines a job.
     private func isDefinition(named itemName: String, of job: SavedData.Job) -> Bool {
         // The job `backup@db` is defined by the file `backup@.service`, so only the part before the `@` is compared.
         let unitName = job.name.prefix { $0 != "@" }
@@ -197,7 +183,7 @@ struct BackupCheck {
         return isUnitFile || isCronJob
     }
 
-    /// Returns the current version of an earlier job, found by its id, its name or its title; nil if the job is gone.
+    /// Returns the current version of an earlier job; nil if the job is gone.
     func successor(of old: SavedData.Job) -> SavedData.Job? {
         if let sameJob = after.jobs.first(where: { $0.id == old.id }) { return sameJob }
         let newJobs = after.jobs.filter(isNew)
@@ -206,18 +192,14 @@ struct BackupCheck {
         return newJobs.first { new in new.title == title && mayHaveSamePurpose(new, as: old) }
     }
 
-    /// Whether a new job may be the replacement of an old job.
-    ///
-    /// A job that writes a backup can only replace another such job, and the same holds for jobs that write none. A new
-    /// job that fails is always accepted, because it is unknown what it would write.
+    /// A new job that fails is always accepted, because it is unknown what it would write.
     private func mayHaveSamePurpose(_ new: SavedData.Job, as old: SavedData.Job) -> Bool {
         new.failure != nil || new.leavesCopy == old.leavesCopy
     }
 
     /// Returns a problem if the incremental backup of a database is no longer scheduled, and nothing replaces it.
     ///
-    /// An incremental backup reads only a few files, so the lab cannot be sure which job makes it. `likelyJob` is the
-    /// lab's guess.
+    /// An incremental backup reads only a few files, so the lab can only guess which job makes it.
     private func gapOfIncrementalJob(in part: SavedData.Part) -> Gap? {
         guard let oldJob = before.jobs.first(where: { $0.id == part.likelyJob }),
             let partNow = after.parts.first(where: { $0.label == part.label })
@@ -228,13 +210,11 @@ struct BackupCheck {
         return Gap(what: part.label, words: "no longer saved, since \(oldJob.name) is no longer scheduled")
     }
 
-    /// Whether this data is probably saved by a job that did not exist before.
     private func hasNewLikelyJob(_ part: SavedData.Part) -> Bool {
         guard let jobID = part.likelyJob else { return false }
         return !before.jobs.contains { $0.id == jobID }
     }
 
-    /// Returns a problem if a database, volume or folder was saved before, and some or all of it is no longer saved.
     private func gap(in part: SavedData.Part) -> Gap? {
         let savedBefore = part.saved.intersection(kept.data.ids)
         let unsavedCount = countNoLongerSaved(among: savedBefore)
@@ -246,10 +226,9 @@ struct BackupCheck {
         return Gap(what: part.label, words: "\(share) are \(words)")
     }
 
-    /// Whether the lab probably made a mistake when it first recorded this data as backed up.
+    /// The lab records a file as backed up if any program reads it while a scheduled job runs.
     ///
-    /// The lab records a file as backed up if any program reads it while a scheduled job runs. So an app that happens
-    /// to read its own files at that moment is mistaken for a backup.
+    /// So an app that happens to read its own files at that moment is mistaken for a backup.
     private func mayHaveLookedSavedByChance(_ part: SavedData.Part) -> Bool {
         let dataFileIDs = kept.data.ids
         let savedCount = part.saved.intersection(dataFileIDs).count
@@ -260,7 +239,6 @@ struct BackupCheck {
         return before.jobs(of: part).allSatisfy { job in !hasChanged(job) }
     }
 
-    /// Counts the items that still exist, but that no job saves now.
     private func countNoLongerSaved(among ids: Set<String>) -> Int {
         let savedNow = Set(after.parts.flatMap(\.saved))
         let unsavedNow = Set(after.parts.flatMap(\.unsaved))
@@ -279,9 +257,7 @@ struct BackupCheck {
         return [id]
     }
 
-    /// Says why a job no longer saves its data.
-    ///
-    /// The words follow the job's name in a message.
+    /// Returns words that follow the job's name in a message.
     private func reasonForNotSaving(_ old: SavedData.Job) -> String {
         guard let new = successor(of: old) else { return "is no longer scheduled" }
         if let failure = new.failure { return "\(new.verb): \(failure)" }

@@ -4,7 +4,6 @@ import Surveys
 
 /// Decides whether the lab is still healthy, and still has its data and its writes, after a reboot.
 enum BootCheck: Check {
-    /// Judges the reboot that follows a change or a recovery.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         var result = CheckResult(
             name: judged.isChange ? "reboot" : "restart after the recovery",
@@ -30,7 +29,6 @@ enum BootCheck: Check {
         return "Only objects of \(apps.namespaces.inWords) have changed, so no machine was rebooted\(ofJobs)."
     }
 
-    /// Returns the objections about the reboot: it has failed, has damaged data, or has lost writes.
     private static func objections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection] {
         let record = judged.record
         let toReboot = [failedBoot(in: record, filling: &verdict)].compactMap(\.self)
@@ -39,10 +37,7 @@ enum BootCheck: Check {
         return toReboot + toData + toWrites
     }
 
-    /// Returns the objection to a failed reboot; nil if no reboot has failed.
-    ///
-    /// A change is not blamed if the same probes and systemd units also fail after a reboot without the change. The
-    /// verdict then only gets a warning, and the result is nil.
+    /// A change is not blamed if the same probes and systemd units also fail after a reboot without the change.
     private static func failedBoot(in record: CaseRecord, filling verdict: inout Verdict) -> Objection? {
         guard let failure = record.ending, failure.cause == .restart else { return nil }
         guard let change = record.change, let runWithoutChange = quietRunWithFailedBoot(in: record) else {
@@ -51,8 +46,7 @@ enum BootCheck: Check {
         guard let failedWithoutChange = runWithoutChange.failedAtBoot,
             let failedWithChange = change.failedAtBoot
         else {
-            // The reboot fails both with and without the change. We do not know which probes and units failed each
-            // time, so we cannot tell whether the change has broken anything more.
+            // Without knowing what failed each time, we cannot tell whether the change has broken anything more.
             return unproven(failure, becauseOf: runWithoutChange)
         }
         let hasChangeBrokenMore = !failedWithChange.isSubset(of: failedWithoutChange)
@@ -63,7 +57,6 @@ enum BootCheck: Check {
         return nil
     }
 
-    /// Returns a quiet run which shows that the lab does not survive a reboot even without the change; otherwise nil.
     private static func quietRunWithFailedBoot(in record: CaseRecord) -> QuietRun? {
         let quietRuns = record.survey?.plainRuns ?? []
         let failedRun = quietRuns.first { run in
@@ -76,7 +69,6 @@ enum BootCheck: Check {
         return servicesStillStarting.isEmpty ? failedRun : nil
     }
 
-    /// Turns a failed reboot into an unproven result, because the reboot in a quiet run has failed too.
     private static func unproven(_ failure: Objection, becauseOf quietRun: QuietRun) -> Objection {
         var doubt = failure
         doubt.result = .unproven
@@ -84,7 +76,6 @@ enum BootCheck: Check {
         return doubt
     }
 
-    /// Adds a note about the services that do not start after a reboot, even without the change.
     private static func noteUnstartedServices(in record: CaseRecord, filling verdict: inout Verdict) {
         let boots = (record.survey?.plainRuns ?? []).map(\.churn.boot)
         let unstarted = boots.flatMap { $0.neverStarted.sorted() + $0.late }

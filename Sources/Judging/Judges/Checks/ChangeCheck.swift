@@ -35,7 +35,6 @@ struct ChangeCheck {
         }
     }
 
-    /// Advice on how to undo the change: which runbook sections restore the changed data.
     private var adviceOnWayBack: String {
         let drills = summary?.restoringDrills(among: change.drills) ?? [:]
         let sectionTitles = drills.keys.sorted().compactMap { change.sections?[$0] }
@@ -47,7 +46,6 @@ struct ChangeCheck {
             "The way back is a restore, by the section \(sections). Take a backup just before you deploy this change."
     }
 
-    /// Adds the report on the change to the verdict, with its notes and warnings.
     func fill(_ verdict: inout Verdict) {
         verdict.change = report
         for note in surveys.flatMap(\.limits) + (summary?.notes ?? []) { verdict.noteOnce(note) }
@@ -87,8 +85,7 @@ struct ChangeCheck {
     private func mentionUnappliedFiles(in verdict: inout Verdict) {
         let hasAnyFileTakenEffect = change.notApplied.count < change.fileCount
         guard hasAnyFileTakenEffect else { return }
-        // `notApplied` includes the files that production does not read, such as `profile.yml`. But the lab does use
-        // that file, so it would be wrong to say that it did not take effect.
+        // Production does not read `profile.yml`, but the lab does. So it would be wrong to say that it had no effect.
         let files = change.notApplied.filter { !Self.isUndeployedManifest($0) }
         for group in Self.groups(of: files) {
             let sentence = "This did not take effect in the lab: \(group.words)."
@@ -96,7 +93,6 @@ struct ChangeCheck {
         }
     }
 
-    /// Whether an unapplied file is the lab's `profile.yml`, and production does not read it.
     private static func isUndeployedManifest(_ file: Verdict.ChangeReport.UnappliedFile) -> Bool {
         let isReadByProduction = file.reason != nil
         return !isReadByProduction && file.path.fileName == "profile.yml"
@@ -110,8 +106,6 @@ struct ChangeCheck {
         let isForProduction: Bool
     }
 
-    /// Groups the files that did not take effect by their reason.
-    ///
     /// The reason is nil for a file that production does not read, such as a document.
     private static func groups(of files: [Verdict.ChangeReport.UnappliedFile]) -> [FileGroup] {
         let reasons = files.map(\.reason).distinct

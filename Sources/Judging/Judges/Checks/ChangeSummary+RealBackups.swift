@@ -1,9 +1,7 @@
 import Surveys
 
 extension ChangeSummary {
-    /// Returns the names of the drills that restore the changed data from a backup of production.
-    ///
-    /// The result is nil if there is no such drill.
+    /// Returns the drills that restore the changed data from a backup of production; nil if there are none.
     func realBackupDrills(in record: CaseRecord) -> [String]? {
         guard let drills = record.change?.realBackupDrills, !drills.isEmpty else { return nil }
         guard let dataBeforeChange = record.survey?.harmlessEffects?.kept.data else { return nil }
@@ -19,7 +17,6 @@ extension ChangeSummary {
         return names.isEmpty ? nil : names.sorted()
     }
 
-    /// Whether a drill that restores `targets` brings back any data that the change has touched.
     private func restoresChangedData(drill: String, targets: Targets) -> Bool {
         let matchingDrills = restoringDrills(among: [drill: targets])
         return !matchingDrills.isEmpty
@@ -27,7 +24,6 @@ extension ChangeSummary {
 }
 
 extension Targets {
-    /// Creates targets that cover all of the given data.
     fileprivate init(allOf parts: [LabData.Part]) {
         self.init()
         machines = Set(parts.flatMap(\.files).map(\.machine))

@@ -13,13 +13,10 @@ struct ChangeSummary {
     private let findings: [Effect]
     /// One effect for each item that has changed without a loss of data.
     private let others: [Effect]
-    /// The differences that the user has allowed with `--may-differ`.
     private let allowed: Declarations
     /// The comparison of the scheduled jobs; nil unless they have run both before and after the change.
     private(set) var backups: BackupCheck?
 
-    /// Sorts the effects of a change into findings that may fail it, and harmless effects.
-    ///
     /// Returns nil if the lab was not surveyed after the change.
     ///
     /// - Parameter comparisons: For each survey after the change, in order, its comparison with the unchanged lab.
@@ -37,7 +34,6 @@ struct ChangeSummary {
         backups = Self.compareJobs(of: record, survey: survey, kept: harmless.kept)
     }
 
-    /// Lists the lost items, the unchecked items and the items allowed to differ, each as one effect.
     private static func findings(in comparisons: [SurveyComparison]) -> [Effect] {
         let lost = Effect.all(.lost, of: comparisons.last?.differences ?? [])
         let unchecked = Effect.all(.notSeen, of: merged(\.unseen, of: comparisons))
@@ -45,9 +41,7 @@ struct ChangeSummary {
         return lost + unchecked + allowedByUser
     }
 
-    /// Compares the scheduled jobs before and after the change; nil unless they have run both times.
-    ///
-    /// - Parameter kept: The data that the lab had before the change.
+    /// Returns nil unless the jobs have run both before and after the change.
     private static func compareJobs(of record: CaseRecord, survey: SurveyRecord, kept: KeptData)
         -> BackupCheck?
     {
@@ -62,8 +56,6 @@ struct ChangeSummary {
             copies: survey.before.copies)
     }
 
-    /// Merges one list of findings, such as `\.unseen`, from all comparisons.
-    ///
     /// If the last comparison lists an item, the earlier findings for that item are dropped.
     private static func merged(
         _ list: (SurveyComparison) -> [SurveyComparison.ItemFinding], of comparisons: [SurveyComparison]
@@ -77,14 +69,12 @@ struct ChangeSummary {
     /// The problems with backups and jobs that no entry of `--may-differ` allows.
     var gaps: [BackupCheck.Gap] { backups?.gaps.filter { allowed.matching($0.entry).isEmpty } ?? [] }
 
-    /// The text that the verdict shows if the data check has no objection.
     var success: String {
         if findings.isEmpty { return "all old data is still there" }
         let isDeclared = findings.allSatisfy { $0.kind == .declared }
         return isDeclared ? "nothing is lost but what is declared" : "nothing was lost before the reboot"
     }
 
-    /// All effects of the change on items, backups and probes, ordered by their kind.
     var effects: [Verdict.ChangeReport.Effect] {
         let ofBackups = (backups?.gaps ?? []).map { gap in
             let isDeclared = !allowed.matching(gap.entry).isEmpty
@@ -99,7 +89,6 @@ struct ChangeSummary {
         return (ofItems + ofBackups + ofProbes).orderedByKind
     }
 
-    /// Converts an effect for the verdict, and adds the group under which reports show it.
     private func grouped(_ effect: Effect) -> Verdict.ChangeReport.Effect {
         var listed = Verdict.ChangeReport.Effect(effect)
         listed.grouping = .init(
@@ -136,10 +125,8 @@ struct ChangeSummary {
             + fewerReplicas
     }
 
-    /// The lab's empty tables, in which a loss of data would go unnoticed.
     private var emptyTables: [EmptyTables] {
-        // An empty table cannot show a loss of rows, so the main case of `drillctl apply` tells the user about it.
-        // The other cases, such as `applied twice`, do not repeat that.
+        // Only the main case of `drillctl apply` names empty tables. The other cases do not repeat that.
         guard record.draft.case == Verdict.applyCase else { return [] }
         return EmptyTables.all(in: harmless.kept.data, after: findings + others, churn: harmless.churn)
     }
@@ -172,8 +159,6 @@ struct ChangeSummary {
     /// Returns advice on how to allow lost data or a broken backup with `--may-differ`.
     ///
     /// Returns nil if there is nothing to allow, or if `cause` is another kind of problem.
-    ///
-    /// - Parameter cause: Why the change does not pass; nil if it passes.
     func advice(on cause: Verdict.Cause?) -> String? {
         let notYetAllowed = findings.filter { $0.kind != .declared }
         let entries = (notYetAllowed.entries + gaps.map(\.entry)).distinct
@@ -187,10 +172,7 @@ struct ChangeSummary {
         }
     }
 
-    /// Finds the drills that restore the data touched by the change.
-    ///
-    /// - Parameter drills: What each drill damages, by drill name.
-    /// - Returns: The labels of the touched data, grouped by drill name.
+    /// Returns the labels of the touched data that each drill restores, by the drill's name.
     func restoringDrills(among drills: [String: Targets]) -> [String: [String]] {
         let touchedLabels = labelsOfTouchedData
         var labelsByDrill: [String: [String]] = [:]
@@ -202,9 +184,6 @@ struct ChangeSummary {
         return labelsByDrill
     }
 
-    /// The labels of the databases, volumes and folders that the change has touched.
-    ///
-    /// A changed backup counts too, and so does the migration of an empty table.
     private var labelsOfTouchedData: Set<String> {
         let altered = harmless.kept.data.parts(touchedBy: findings + others, in: before).map(\.label)
         let withAlteredBackup = backups?.labelsOfDataWithChangedBackup(given: others) ?? []
@@ -216,8 +195,7 @@ struct ChangeSummary {
 extension ChangeSummary {
     /// Returns the quickest drills that restore one database, volume or folder.
     ///
-    /// A drill that destroys a whole machine takes far longer than a drill that destroys only data. So the drills that
-    /// destroy only data are returned. If there are none, one drill that destroys a machine is returned.
+    /// A drill that destroys a whole machine takes far longer than a drill that destroys only data.
     private static func bestDrills(restoring part: LabData.Part, among drills: [String: Targets]) -> [String]
     {
         let restoring = drills.filter { _, targets in targets.touches(part) }

@@ -11,9 +11,6 @@ enum CourseCheck {
         ].compactMap(\.self)
     }
 
-    /// Returns the text that explains why a case has passed.
-    ///
-    /// The text says who recovered the lab, and which writes were lost.
     static func success(of verdict: Verdict, in record: CaseRecord) -> String {
         let who =
             if record.section.isByHand {
@@ -30,9 +27,7 @@ enum CourseCheck {
         return "\(who), and nothing was lost" + (stores.isEmpty ? "" : " from \(stores)")
     }
 
-    /// Describes the lost writes that the case was allowed to lose.
-    ///
-    /// An example is `18 writes are lost, no more than the backups allow: rows the last 4.0 s of 45.0 s`.
+    /// Returns a text such as `18 writes are lost, no more than the backups allow: rows the last 4.0 s of 45.0 s`.
     private static func allowedLoss(in ledger: Verdict.Ledger) -> String {
         let lostSecondsByStore = ledger.recoveryPointSeconds.sorted { $0.key < $1.key }
         let losses = lostSecondsByStore.map { store, lostSeconds in
@@ -47,9 +42,7 @@ enum CourseCheck {
         return "\(lostCount) \(writesAre) lost, no more than \(limit): " + losses.joined(separator: ", ")
     }
 
-    /// Returns an objection if the recovery took longer than the allowed recovery time (RTO).
-    ///
-    /// Emulated machines are slower than production. So on them, a late recovery only makes the case unproven.
+    /// Emulated machines are slower than production, so on them a late recovery only makes the case unproven.
     private static func objectionToLateRecovery(in record: CaseRecord) -> Objection? {
         guard let recovery = record.draft.recoverySeconds, let budget = record.draft.budgetSeconds,
             recovery > budget
@@ -67,7 +60,6 @@ enum CourseCheck {
         return .failed(.budget, words, after: wait)
     }
 
-    /// Names the first required phase that the drill did not run; nil if it ran them all.
     private static func omittedPhase(in record: CaseRecord) -> String? {
         if record.confirmed == nil { return "confirming its fault" }
         if !record.section.isFollowed { return "following its section" }
@@ -78,9 +70,7 @@ enum CourseCheck {
         return lacksSurvey ? "a second survey" : nil
     }
 
-    /// Makes the case unproven if no step of the section succeeded.
-    ///
-    /// The lab has then recovered without the runbook's help.
+    /// If no step of the section succeeded, the lab has recovered without the runbook's help.
     private static func objectionToIdleSection(in record: CaseRecord) -> Objection? {
         let section = record.section
         // A control may alter the section on purpose, for example by emptying it.

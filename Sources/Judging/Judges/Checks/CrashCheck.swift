@@ -4,20 +4,15 @@ import Evidence
 ///
 /// The section is not blamed for crashes that began earlier.
 enum CrashCheck {
-    /// Returns an objection if services keep crashing.
-    ///
-    /// Crashes that began after the fault fail the case. Crashes that began before the fault make the case unproven.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let crashes = record.crashes
         let newCrashes = crashes.dying
         if !newCrashes.isEmpty { return [objection(toNewCrashes: newCrashes)] }
         let olderCrashes = crashes.stillDying.map { "\($0) was already crashing before the fault" }
-        // `mustBeginCalm` is false only for a manifest with `schema: 1`. Older crashes then only get a note, below.
         if crashes.mustBeginCalm, let words = olderCrashes.first {
             return [.unproven(.health, "the lab was not healthy at the start: \(words)")]
         }
-        // These notes quote the output of crashed services. Leave them out if that output may contain production's
-        // data.
+        // These notes quote the output of crashed services, which may contain production's data.
         if !record.withholdsOutput {
             for words in olderCrashes {
                 verdict.note("The \(words). With `schema: 2` this case would be unproven.")
@@ -30,7 +25,6 @@ enum CrashCheck {
         return []
     }
 
-    /// Returns the failure for services that keep crashing now, but did not crash before the fault.
     private static func objection(toNewCrashes services: [String]) -> Objection {
         let complaint = "the lab did not stay healthy"
         let names = services.joined(separator: ", ")

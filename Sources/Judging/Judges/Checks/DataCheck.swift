@@ -7,14 +7,11 @@ import Surveys
 ///
 /// After a recovery, the lab must also have its old settings.
 enum DataCheck: Check {
-    /// Adds the surveys to the verdict, and returns the objections to their differences.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let firstSurvey = judged.surveys.first else { return CheckResult() }
         addSurveys(of: judged, to: &verdict)
-        // A manifest chooses the version of its rules with `schema`. Before version 3, differences are only warnings.
         guard judged.record.rules?.schema.judgesBySurvey == true else { return CheckResult() }
         let usedEntriesOfMayDiffer: [String] = judged.surveys.flatMap(\.all.usedDeclarations)
-        // Only the verdict on a change shows this check in its list of checks.
         let listedName = judged.isChange ? "data" : nil
         return CheckResult(
             name: listedName,
@@ -23,7 +20,6 @@ enum DataCheck: Check {
             usedDeclarations: usedEntriesOfMayDiffer, isEnforced: judged.isEnforced)
     }
 
-    /// Writes the results of the surveys into the verdict.
     private static func addSurveys(of judged: JudgedCase, to verdict: inout Verdict) {
         if judged.isChange {
             // ChangeCheck adds the notes and warnings of a change.
@@ -35,9 +31,7 @@ enum DataCheck: Check {
         }
     }
 
-    /// Returns the objections from the survey after the scheduled jobs.
-    ///
-    /// Each failure names the jobs, as in `after the job cleanup, …`. Damage from the reboot is left out.
+    /// Damage from the reboot is left out, because `BootCheck` reports it.
     private static func objectionsAfterJobs(in judged: JudgedCase) -> [Objection] {
         let jobs = judged.destructiveJobs
         let noun = jobs.count == 1 ? "job" : "jobs"

@@ -6,9 +6,7 @@ enum HealthCheck: Check {
         CheckResult(objections: objections(to: judged.record, filling: &verdict))
     }
 
-    /// Returns the reasons why a case does not pass: it stopped early, writes are lost, or services keep crashing.
     private static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
-        // A case that is not a drill, such as an applied change, is judged by a list of named checks instead.
         guard record.isDrill else { return ListCheck.objections(to: record, filling: &verdict) }
         var objections: [Objection] = []
         if let ending = record.earlyEnding { objections.append(ending) }
@@ -20,8 +18,6 @@ enum HealthCheck: Check {
 }
 
 extension CaseRecord {
-    /// The reason why the case stopped during or before the ledger check.
-    ///
-    /// It is nil if the case never stopped, or stopped later, for example in the reboot.
+    /// The reason why the case stopped during or before the ledger check; nil if it stopped later or never.
     var earlyEnding: Objection? { ending?.isOfLaterPhase == true ? nil : ending }
 }

@@ -4,7 +4,6 @@ import Surveys
 
 /// Decides whether the scheduled jobs still work, still save the same data, and still run often enough.
 enum JobsCheck: Check {
-    /// Checks that no scheduled job now fails, destroys data, saves less data, or makes backups too rarely.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let comparisonAfterChange = judged.summary?.backups
         guard let comparison = comparisonAfterChange ?? compareJobs(afterRecovery: judged) else {
@@ -26,9 +25,6 @@ enum JobsCheck: Check {
             usedDeclarations: usedEntriesOfMayDiffer, isEnforced: judged.isEnforced)
     }
 
-    /// Objects to jobs that work worse than before, and to changed schedules that could not be read.
-    ///
-    /// - Parameter allowed: The entries of `mayDiffer`. A problem that matches one of them gets no objection.
     private static func objectionsToProblems(
         in backups: BackupCheck, except allowed: Declarations, isChange: Bool
     ) -> [Objection] {
@@ -50,7 +46,6 @@ enum JobsCheck: Check {
         return Declarations(patterns: entries.filter { $0.contains(jobOrBackup) })
     }
 
-    /// Returns one failure that lists all backups and jobs that work worse than before; nil if there are none.
     private static func objection(toGaps gaps: [BackupCheck.Gap], isChange: Bool) -> Objection? {
         guard let headline = gaps.first?.kind.rawValue else { return nil }
         let facts = [headline] + gaps.map { "\($0.what): \($0.words)" }
@@ -64,8 +59,6 @@ enum JobsCheck: Check {
             next: "If you have checked its times yourself, declare `\(gap.entry)`.")
     }
 
-    /// Returns a failure for each new or edited job that has destroyed data.
-    ///
     /// An unchanged job only causes a warning, because it may delete such data every night on purpose.
     private static func losses(in judged: JudgedCase, by backups: BackupCheck, filling verdict: inout Verdict)
         -> [Objection]
@@ -89,20 +82,15 @@ enum JobsCheck: Check {
         return objections
     }
 
-    /// Returns the losses of data that the scheduled jobs have caused, unless a survey already reports them.
-    ///
-    /// Only the tables, files and other items whose id is in `ids` are considered.
+    /// Returns the losses that the scheduled jobs have caused, unless a survey already reports them.
     private static func unreportedLosses(in judged: JudgedCase, ofItems ids: Set<String>) -> [JobDamage] {
         guard let survey = judged.record.survey else { return [] }
-        // A change is normally surveyed a second time, after the jobs have run. That survey reports what the jobs
-        // have destroyed, so do not report the same losses here.
+        // A change is normally surveyed again after the jobs have run, and that survey reports these losses.
         let hasSurveyAfterJobs = judged.isChange && survey.readings.count >= 2
         guard !hasSurveyAfterJobs else { return [] }
         return (survey.jobDamage ?? []).filter { $0.isLoss && ids.contains($0.item) }
     }
 
-    /// Compares what the scheduled jobs saved before the fault with what they save after the recovery.
-    ///
     /// Returns nil if the jobs have not run.
     private static func compareJobs(afterRecovery judged: JudgedCase) -> BackupCheck? {
         // If the surveys differ, the lab is not fully restored, and the jobs may have less data to save.

@@ -9,12 +9,10 @@ import Runbooks
 package struct LedgerCheck {
     private let record: CaseRecord
     let reading: LedgerRecord.Reading
-    /// The counts of writes in this reading, for the verdict.
     private var ledger: Verdict.Ledger
     /// The outcome of the writes to each store.
     package private(set) var accounts: [LedgerAccount] = []
 
-    /// Returns one check for each reading of the stores.
     package static func all(in record: CaseRecord) -> [LedgerCheck] {
         var checks: [LedgerCheck] = []
         for reading in record.ledger.readings {
@@ -23,9 +21,6 @@ package struct LedgerCheck {
         return checks
     }
 
-    /// Returns the objections from each time that the writes were read back: after the recovery, and after any reboot.
-    ///
-    /// It also adds the latest counts of writes to the verdict, and a note about the result of the recovery.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let checks = all(in: record)
         checks.last?.fill(&verdict)
@@ -33,9 +28,7 @@ package struct LedgerCheck {
         return checks.compactMap(\.objection)
     }
 
-    /// Judges the writes that one reading of the stores has found.
-    ///
-    /// - Parameter earlier: The check of the previous reading; nil if this reading is the first.
+    /// `earlier` is the check of the previous reading; nil if this reading is the first.
     private init(_ reading: LedgerRecord.Reading, of record: CaseRecord, after earlier: LedgerCheck?) {
         self.reading = reading
         self.record = record
@@ -63,7 +56,6 @@ package struct LedgerCheck {
         return ends.isEmpty ? nil : ends
     }
 
-    /// Adds the counts of writes, the outages, and the names of the stores that could not be read to the verdict.
     func fill(_ verdict: inout Verdict) {
         verdict.ledger = ledger
         addOutages(to: &verdict)
@@ -72,9 +64,7 @@ package struct LedgerCheck {
         verdict.unreadStores = unreadStores.isEmpty ? nil : unreadStores
     }
 
-    /// Adds the outage of each store to the verdict.
-    ///
-    /// A drill may wait on purpose before it starts the section. That wait is subtracted from the outage.
+    /// A drill may wait on purpose before it starts the section, and that wait is subtracted from the outage.
     private func addOutages(to verdict: inout Verdict) {
         let secondsUntilConfirmed = record.confirmed.map { $0 - (record.injected ?? 0) } ?? 0
         for account in accounts {
@@ -100,8 +90,7 @@ package struct LedgerCheck {
     package var showsLoss: Bool {
         if record.section.isFollowed { return accounts.hasDamagedWrites }
         guard record.ending?.result == .failed else { return false }
-        // The section failed midway, so a store that it should restore from a backup may not be restored yet.
-        // `concededSeconds` has an entry for each such store. Judge only the other stores.
+        // Only a store that is restored from a backup has a period of allowed loss.
         let storesWithoutRestore = accounts.filter { ledger.concededSeconds[$0.store] == nil }
         return storesWithoutRestore.hasDamagedWrites
     }
@@ -114,7 +103,6 @@ package struct LedgerCheck {
         }
     }
 
-    /// Objects if writes are lost or damaged, if a store is unreadable, or if a store has stopped again.
     private var objectionToWrites: Objection? {
         let complaints = self.complaints
         if accounts.hasDamagedWrites {
@@ -124,8 +112,7 @@ package struct LedgerCheck {
             return .failed(.ledger, complaints.all, withoutOutput: withoutOutput)
         }
         if let reported = record.ledger.reportedLoss, let excess = accounts.lossBeyond(reported: reported) {
-            // The section has reported a smaller loss than really happened. That fails the case, even if the real loss
-            // is within the allowed limit.
+            // Reporting too small a loss fails the case, even if the real loss is within the allowed limit.
             return .failed(.ledger, Explanation([excess]))
         }
         guard accounts.count == record.ledger.stores.count, complaints.all.facts.isEmpty else {
@@ -134,7 +121,6 @@ package struct LedgerCheck {
         return objectionToStoppedStores
     }
 
-    /// Descriptions of the problems with the writes to all stores.
     private struct Complaints {
         /// One explanation for each store that has lost more than the case allows.
         var losses: [Explanation] = []
@@ -158,7 +144,6 @@ package struct LedgerCheck {
         return complaints
     }
 
-    /// The objection to stores that stopped accepting writes again after the lab had become healthy.
     private var objectionToStoppedStores: Objection? {
         let stopped = accounts.filter { $0.outage == nil }.map(\.store)
         guard record.injected != nil, !stopped.isEmpty else { return nil }
@@ -196,19 +181,14 @@ package struct LedgerCheck {
         return seconds
     }
 
-    /// Collects the times and settings that decide which writes a store is allowed to lose.
-    ///
-    /// Returns nil if the case has no `rules` or no confirmed fault.
     private func allowedLoss(of store: String) -> AllowedLoss? {
         guard let rules = record.rules, let injectedAt = record.injected, let confirmedAt = record.confirmed
         else {
             return nil
         }
-        // The store may lose the writes of this many seconds before the fault, usually those since its backup.
         let allowedSeconds = ledger.concededSeconds[store] ?? 0
         let allowedSince = allowedSeconds > 0 ? injectedAt - allowedSeconds : nil
         let firstWriteAfterFault = allWrites(to: store).first { $0.sent >= confirmedAt }
-        // If the end of the section was not recorded, use the time at which the writes were read back.
         let sectionEndedAt = record.followed ?? reading.moment
         let mayLoseWritesAfterFault = rules.discards.contains(store)
         return AllowedLoss(
@@ -225,16 +205,11 @@ package struct LedgerCheck {
         return allWrites(to: store).filter { numbers.contains($0.number) }
     }
 
-    /// A note that explains the lost writes, or says that no store noticed the fault.
-    ///
-    /// Only the reading right after the recovery gets a note, and only if the lab's output may be shown.
     private var note: String? {
         guard reading.occasion == .recovered, !record.withholdsOutput else { return nil }
         return noteOnLoss ?? noteOnUnnoticedFault
     }
 
-    /// A note that the fault caused no outage and no lost write in any store; nil if it caused either.
-    ///
     /// If the fault did not affect any store, the result "nothing was lost" proves little.
     private var noteOnUnnoticedFault: String? {
         let isUnnoticed = accounts.allSatisfy { $0.outage == 0 && $0.judgement.lost.isEmpty }
@@ -245,9 +220,6 @@ package struct LedgerCheck {
             + (probes.isEmpty ? "" : " These probes failed: \(probes.joined(separator: ", ")).")
     }
 
-    /// A note on how much would be lost with production's backup schedule.
-    ///
-    /// It is nil unless that schedule is known, and the case has lost writes that it was allowed to lose.
     private var noteOnLoss: String? {
         guard let interval = record.ledger.backupInterval?.asTime, ledger.conceded > 0,
             let age = ledger.concededSeconds.values.max()

@@ -1,16 +1,14 @@
 import Evidence
 import Ledger
 
-/// Judges an applied change or a fidelity gate (a test that the lab is still like production).
+/// Judges an applied change or a fidelity gate.
 ///
 /// Such a case has a list of named checks, and passes only if all of them succeed.
 enum ListCheck {
     static let emulatedOutage =
         "on emulated machines, which are slower than prod's, a long outage proves nothing"
 
-    /// Returns the reasons why a case with a list of named checks, such as an applied change, does not pass.
-    ///
-    /// It first adds two checks to that list: `outage` (did writes stop for too long?) and `ledger` (are any lost?).
+    /// Also adds the checks `outage` and `ledger` to the verdict's list.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let readings = LedgerCheck.all(in: record)
         // The verdict shows the latest counts of writes. But only the first reading is judged here, because
@@ -20,7 +18,6 @@ enum ListCheck {
         // Judging outages and lost writes needs a reading of all stores. A case that stopped early may lack some.
         let hasReadStoresNormally = readings.first?.reading.occasion == .recovered
         if hasReadStoresNormally, let doubt = addStoreChecks(for: accounts, of: record, to: &verdict) {
-            // The stores cannot be judged. That alone decides the result: the case is unproven.
             return [doubt]
         }
         let doubtsOfEarlyPhases = record.doubts.filter { !$0.isOfLaterPhase }
@@ -38,7 +35,6 @@ enum ListCheck {
         verdict.checks?.count == 1 ? "its check holds" : "all \(verdict.checks?.count ?? 0) checks hold"
     }
 
-    /// Returns one objection for each of these problems: the case stopped early, checks failed, or nothing was checked.
     private static func objections(
         toChecks checks: [Verdict.Check], of record: CaseRecord, hasDamagedWrites: Bool
     )
@@ -65,7 +61,6 @@ enum ListCheck {
         return objections
     }
 
-    /// Returns the name of a check, and the first line of what it has seen.
     private static func describeInOneLine(_ check: Verdict.Check) -> String {
         let firstLine = check.seen.prefix { !$0.isNewline }
         return "\(check.name): \(firstLine)"
@@ -90,9 +85,6 @@ enum ListCheck {
         return record.host.isEmulating ? doubtAboutEmulatedOutage(outage, accounts: accounts) : nil
     }
 
-    /// Makes the case unproven if it is unknown whether writes were lost, for example because a store is unreadable.
-    ///
-    /// Returns nil if the result is known: either all writes are there, or some are certainly lost or damaged.
     private static func doubtAboutWrites(in accounts: [LedgerAccount], of record: CaseRecord) -> Objection? {
         let complaints = complaints(about: accounts)
         let areAllWritesFound = accounts.count == record.ledger.stores.count && complaints.isEmpty
@@ -100,9 +92,7 @@ enum ListCheck {
         return .unproven(.check, "it is not known whether writes were lost: \(complaints)")
     }
 
-    /// Returns an objection that makes the case unproven if a long outage is the only problem of the stores.
-    ///
-    /// This is meant for emulated machines. They are slower than production, so a long outage proves nothing there.
+    /// Emulated machines are slower than production, so a long outage proves nothing there.
     private static func doubtAboutEmulatedOutage(_ outage: Verdict.Check, accounts: [LedgerAccount])
         -> Objection?
     {
@@ -112,7 +102,6 @@ enum ListCheck {
         return .unproven(.check, Explanation([emulatedOutage, "outage: \(outage.seen)"]))
     }
 
-    /// Returns the check `ledger`, which fails if a write is lost or damaged.
     private static func ledgerCheck(for accounts: [LedgerAccount], acknowledged: Int) -> Verdict.Check {
         let isDamaged = accounts.hasDamagedWrites
         let seen =
@@ -120,14 +109,11 @@ enum ListCheck {
         return Verdict.Check(name: "ledger", holds: !isDamaged, seen: seen)
     }
 
-    /// Returns the problems of all stores as one line; empty if there are none.
     private static func complaints(about accounts: [LedgerAccount]) -> String {
         accounts.compactMap(\.complaint).joined(separator: "; ")
     }
 
-    /// Records in the verdict each store's longest gap between two acknowledged writes.
     private static func recordOutages(_ gaps: [Gap], allowed: Double, in verdict: inout Verdict) {
-        // An infinite gap means that a store never accepted writes again. Then nothing is recorded.
         guard gaps.allSatisfy(\.seconds.isFinite) else { return }
         var secondsByStore: [String: Double] = [:]
         // Even a healthy store has short gaps between writes. So record a gap only if a write has failed, or if the
@@ -138,9 +124,7 @@ enum ListCheck {
         verdict.change?.judgedOutageSeconds = secondsByStore
     }
 
-    /// Returns the check `outage`, which fails if a store acknowledged no write for more than `allowed` seconds.
-    ///
-    /// An infinite gap means that the store never accepted writes again. An empty list of gaps fails the check too.
+    /// An empty list of gaps fails the check too.
     private static func outageCheck(for gaps: [Gap], allowed: Double) -> Verdict.Check {
         let longest = gaps.max { $0.seconds < $1.seconds }
         let store = longest?.store ?? "no store"
@@ -165,10 +149,8 @@ private struct Gap {
     /// Whether the store's client has noticed an outage.
     let wasInterrupted: Bool
 
-    /// Measures the longest gap between the acknowledged writes of one store.
     init(of account: LedgerAccount, in record: CaseRecord) {
         store = account.store
-        // The outage is 0 if the store never refused a write, and nil if it never accepted writes again.
         wasInterrupted = account.outage != 0
         let acceptsWritesAgain = account.outage != nil
         let measuredSeconds = acceptsWritesAgain ? (account.longestGap ?? .infinity) : .infinity

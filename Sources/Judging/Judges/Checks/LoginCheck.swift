@@ -2,9 +2,6 @@ import Evidence
 
 /// Decides whether the operator can still log in to each machine, and use sudo there.
 enum LoginCheck: Check {
-    /// Fails a change for each machine that refuses a login now, but did not refuse it before.
-    ///
-    /// A machine that refused the login even before the change only causes a warning.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let change = judged.record.change else { return CheckResult() }
         for (machine, error) in change.refusedBefore.sorted(by: <) {

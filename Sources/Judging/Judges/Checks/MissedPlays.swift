@@ -8,14 +8,10 @@ package enum MissedPlays: String, CaseIterable {
     case noInventory = "it is gone, but `production.inventory` still names it"
     case noHost = "its play matches no host"
 
-    /// Whether one of the files was not applied because plays were skipped.
     package static func areAmong(_ files: [Verdict.ChangeReport.UnappliedFile]) -> Bool {
         objection(to: files) != nil
     }
 
-    /// Returns an objection that names the files whose Ansible plays were skipped; nil if there are none.
-    ///
-    /// The objection has one line for each reason, and gives the advice for the first reason.
     static func objection(to files: [Verdict.ChangeReport.UnappliedFile]) -> Objection? {
         func paths(skippedFor reason: MissedPlays) -> [String] {
             files.filter { $0.reason == reason.rawValue }.map(\.path)

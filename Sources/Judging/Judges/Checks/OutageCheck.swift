@@ -5,9 +5,6 @@ import Evidence
 ///
 /// The ledger does not show such an outage, because its clients may write directly to the database.
 enum OutageCheck: Check {
-    /// Objects if the longest outage of a page or a port during a change was longer than allowed.
-    ///
-    /// The result is empty if the case is not a change, or if one of its earlier checks has failed.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let record = judged.record
         guard let change = record.change, record.holds else { return CheckResult() }
@@ -21,14 +18,10 @@ enum OutageCheck: Check {
         if longest.seconds > allowed {
             result.objections = [objection(to: longest, words: words, in: record)]
         }
-        // The verdict shows this text only if there is no objection.
         result.success = words
         return result
     }
 
-    /// Adds the length of each outage to the verdict.
-    ///
-    /// The user can allow a longer outage, as in `--may-differ 'outage: 2m'`. The verdict then shows that setting too.
     private static func report(_ outages: [Outage], of record: CaseRecord, in verdict: inout Verdict) {
         if let userLimit = record.declaredOutage {
             verdict.change?.insert(.init(.declared, "outage", "may last for \(userLimit.seconds.asTime)"))
@@ -48,16 +41,13 @@ enum OutageCheck: Check {
         var seconds: Double { span.upperBound - span.lowerBound }
     }
 
-    /// Returns the longest outage; if several are equally long, the one whose probe comes first by name.
+    /// Of several equally long outages, the one whose probe comes first by name is returned.
     private static func longest(of outages: [Outage]) -> Outage? {
         let sortedByProbe = outages.sorted { $0.probe < $1.probe }
         let mostSeconds = outages.map(\.seconds).max()
         return sortedByProbe.first { $0.seconds == mostSeconds }
     }
 
-    /// Returns the objection to an outage that was too long, with `words` as its description.
-    ///
-    /// Emulated machines are slower than production. So on them, the objection only makes the case unproven.
     private static func objection(to outage: Outage, words: String, in record: CaseRecord) -> Objection {
         if record.host.isEmulating {
             return .unproven(.outage, Explanation([ListCheck.emulatedOutage, words]))
@@ -78,7 +68,6 @@ package struct DeclaredOutage {
     let entry: String
     let seconds: Double
 
-    /// Parses an entry, and returns nil if the entry does not declare an outage.
     package init?(_ entry: String) {
         guard let match = entry.wholeMatch(of: /outage: (\d+) ?(s|m|min|h)/), let number = Double(match.1)
         else {
@@ -94,9 +83,7 @@ package struct DeclaredOutage {
         seconds = number * secondsPerUnit
     }
 
-    /// Returns advice on how to allow an outage of this length with `--may-differ`.
-    ///
-    /// The suggested limit is at least 25% longer, so that a slower run passes too.
+    /// The suggested limit is at least 25% longer than the outage, so that a slower run passes too.
     static func advice(after seconds: Double) -> String {
         let minutes = Int((seconds * 1.25 / 60).rounded(.up))
         return "Make the change faster. Only if production can be down for so long, add "

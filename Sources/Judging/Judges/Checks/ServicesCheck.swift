@@ -46,7 +46,6 @@ enum ServicesCheck: Check {
         record.change?.schema.judgesChangesBySurvey ?? (record.rules?.schema.accountsForDamage == true)
     }
 
-    /// The findings that fail the case, because `mayDiffer` does not name their services.
     private static func failures(in record: CaseRecord) -> [Finding] {
         let allowed = Declarations(patterns: record.rules?.mayDiffer ?? [])
         return findings(in: record).filter { $0.isFailure && allowed.matching($0.service.label).isEmpty }

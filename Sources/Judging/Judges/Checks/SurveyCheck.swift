@@ -11,11 +11,9 @@ struct SurveyCheck {
     private let rules: RecoveryRules
     private let reading: SurveyRecord.Reading
     private let quietRuns: [QuietRun]
-    /// The findings under the strictest rules, those of `schema: 4` in the manifest.
+    /// The findings under the rules of the newest schema.
     let all: SurveyComparison
-    /// The findings by which this case is judged.
-    ///
-    /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
+    /// The findings under the rules of this case's schema.
     let counted: SurveyComparison
 
     /// Returns one check for each survey after the recovery, up to the first survey that has differences.
@@ -37,7 +35,6 @@ struct SurveyCheck {
     var objections: [Objection] {
         guard !counted.differences.isEmpty else { return doubts }
         // If a survey during the case timed out, we cannot tell what caused the differences.
-        // The case is then unproven, instead of failed.
         let differences: Explanation = "these differ: \(Explanation(counted.differences.facts))"
         return [timeout(in: surveysDuringTheCase, besides: differences) ?? objectionToDifferences]
     }
@@ -61,16 +58,13 @@ struct SurveyCheck {
         return doubts
     }
 
-    /// Makes the case unproven because some damaged items could not be compared.
     private var objectionToUnseenItems: Objection {
         var objection = Objection.unproven(.notSeen, Explanation(counted.unseen.facts))
         objection.listedFacts = objection.explanation.facts.count
         return objection
     }
 
-    /// The objection that lists the differences.
-    ///
-    /// It fails the case. But if a quiet run that might have explained the differences went wrong, the case is unproven.
+    /// If a quiet run that might have explained the differences went wrong, the case is only unproven.
     private var objectionToDifferences: Objection {
         let lines = record.change == nil ? counted.differences.facts : Effect.facts(of: counted.differences)
         let facts = Explanation(lines)
@@ -89,18 +83,15 @@ struct SurveyCheck {
         return objection
     }
 
-    /// The error of this survey's last quiet run; nil if there is none, or if it is ignored.
     private var errorOfQuietRun: String? {
         guard let lastRun = reading.quietRuns.last else { return nil }
-        // If a quiet run ends with an error, a failed case becomes unproven. But `skipRestart` marks a lab that may
-        // not survive a reboot, where a quiet run with a reboot may always end with an error. So ignore that error.
+        // A lab that skips the restart may not survive a reboot, so a quiet run with a reboot may always end with an
+        // error. That error must not turn a failed case into an unproven one.
         if rules.skipRestart != nil, lastRun.plan.restarts { return nil }
         return lastRun.doubt
     }
 
-    /// A list of at most one sentence, which names the HTTP request that probably caused the differences.
-    ///
-    /// The request is one that the runbook's section sends, for example with `curl`.
+    /// At most one sentence, which names the section's HTTP request that probably caused the differences.
     private var likelyCauses: [String] {
         let words = "the likely cause is the request at"
         if all.isHarmedByRequests, let request = survey.plainRequests.last {
@@ -124,14 +115,12 @@ struct SurveyCheck {
         return .unproven(.survey, words + otherFacts, next: "run the case again on an idle host")
     }
 
-    /// Descriptions of the things that the survey did not read.
     private var unread: [String] {
         var descriptions = counted.unread.map(record.shown)
         if !record.surveysData { descriptions.append("all data, since a real backup replaces it") }
         return descriptions
     }
 
-    /// Notes about the items that were not compared in full.
     var limits: [String] {
         let words = SurveyWords(caseName: record.draft.case, rules: rules, all: all, counted: counted)
         return words.notes(unread: unread, isFirstReading: false)
@@ -156,8 +145,7 @@ struct SurveyCheck {
     private var warnedItems: [String]? {
         let hasFindings = !counted.differences.isEmpty || !counted.unseen.isEmpty
         if rules.schema.judgesBySurvey, hasFindings { return nil }
-        // `all` is judged by the strictest rules. This manifest's rules have raised no objection, so anything that the
-        // strictest rules find is only a warning.
+        // This manifest's rules have raised no objection, so anything that stricter rules find is only a warning.
         let findingsOfStrictestRules = all.differences + all.unseen
         let harmlessLosses = all.tolerated + all.excused
         return (findingsOfStrictestRules + harmlessLosses).labels
@@ -173,9 +161,7 @@ struct SurveyCheck {
         return counts
     }
 
-    /// Adds the survey of a recovery to the verdict, with its notes and its advice.
-    ///
-    /// - Parameter isFirstReading: Whether this is the survey right after the recovery. Only that survey adds warnings.
+    /// Only the first reading, which is the survey right after the recovery, adds warnings.
     func fill(_ verdict: inout Verdict, isFirstReading: Bool) {
         let destruction = self.destruction
         verdict.survey = summaryWithDamage(destruction)
@@ -188,14 +174,11 @@ struct SurveyCheck {
         for sentence in counted.advice where rules.schema.judgesBySurvey { verdict.advise(sentence) }
     }
 
-    /// Returns the `survey` part of the verdict, including what the fault has damaged and whether that is restored.
     private func summaryWithDamage(_ destruction: Destruction?) -> Verdict.Survey {
         var report = summary
         if rules.schema.judgesBySurvey {
-            // There is one entry for each damaged server, database or folder. Its `state` says whether it is restored.
             let damagedItems = all.accounts.map(Verdict.Survey.Hit.init)
             let descriptionsOfUncheckedItems = all.unseen.map(\.words)
-            // Save both lists in the report.
             report.account(for: damagedItems, notSeen: descriptionsOfUncheckedItems)
         }
         if let destruction {

@@ -6,11 +6,9 @@ import Surveys
 struct SurveyWords {
     let caseName: String
     let rules: RecoveryRules
-    /// The findings under the strictest rules, those of `schema: 4` in the manifest.
+    /// The findings under the rules of the newest schema.
     let all: SurveyComparison
-    /// The findings by which this case is judged.
-    ///
-    /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
+    /// The findings under the rules of this case's schema.
     let counted: SurveyComparison
     /// For each service that this case damages, the data that no drill ever destroys.
     ///
@@ -19,10 +17,6 @@ struct SurveyWords {
     var neverDestroyed: [String: [String]] = [:]
 
     /// Returns notes about the items that were not compared in full.
-    ///
-    /// - Parameters:
-    ///   - unread: Descriptions of the things that the survey did not read.
-    ///   - isFirstReading: Whether this is the survey right after the recovery.
     func notes(unread: [String], isFirstReading: Bool) -> [String] {
         var notes = sentence("The survey did not read", unread)
         notes += sentence("These are so large that only counts or sizes were compared", counted.onlyCounted)
@@ -38,7 +32,6 @@ struct SurveyWords {
         return notes + notesOnAcceptedRows
     }
 
-    /// Warnings about problems that do not fail the case, such as lost logs.
     var warnings: [String] {
         guard rules.schema.judgesBySurvey else {
             return counted.differences.isEmpty ? [] : [warning(of: counted, underSchema: 3)]
@@ -58,7 +51,6 @@ struct SurveyWords {
         }
     }
 
-    /// A warning if the stricter rules of `schema: 4` in the manifest would give the case a worse result; otherwise empty.
     private var warningsOnNewestSchema: [String] {
         guard counted.differences.isEmpty else { return [] }
         let wouldFail = !all.differences.isEmpty
@@ -66,7 +58,6 @@ struct SurveyWords {
         return wouldFail || wouldBecomeUnproven ? [warning(of: all, underSchema: 4)] : []
     }
 
-    /// Warnings about lost logs, caches, short-lived items and modification times.
     private var warningsOnHarmlessLosses: [String] {
         let lostCaches = sentence(
             "In case `\(caseName)`, logs, caches or backups are gone", all.tolerated.map(\.words),
@@ -98,7 +89,6 @@ struct SurveyWords {
         return ["\(statement) \(advice)"]
     }
 
-    /// Says which result the case would get if its manifest had the given, stricter `schema`, and why.
     private func warning(of comparison: SurveyComparison, underSchema schema: Int) -> String {
         let wouldFail = !comparison.differences.isEmpty
         let result = wouldFail ? "fail" : "be unproven"

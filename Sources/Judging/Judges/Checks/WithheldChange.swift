@@ -22,7 +22,6 @@ struct WithheldChange {
         return all.map { withheld($0, failedCheck: failedCheck) }
     }
 
-    /// Removes the notes, warnings and advice that the checks have added, and says how many were removed.
     private func withholdNotesAndWarnings(in verdict: inout Verdict) {
         func countRemarks(in verdict: Verdict) -> Int {
             (verdict.notes ?? []).count + (verdict.warnings ?? []).count
@@ -37,9 +36,7 @@ struct WithheldChange {
         }
     }
 
-    /// Hides a check's text, because it could quote a real backup.
-    ///
-    /// The checks already in `record.draft` are safe to show. So is `outage`, which names only a store and times.
+    /// The checks in the draft are safe to show, and so is `outage`, which names only a store and times.
     private func withheld(check: Verdict.Check) -> Verdict.Check {
         let isSafe = record.draft.checks?.contains(check) == true || check.name == "outage"
         return isSafe ? check : Verdict.Check(name: check.name, holds: check.holds, seen: CaseRecord.withheld)
@@ -51,9 +48,7 @@ struct WithheldChange {
             notRead: [], seconds: survey.seconds)
     }
 
-    /// Returns a copy of the objection without any text that could quote a real backup.
-    ///
-    /// - Parameter failedCheck: The first failed check in the verdict, whose text is already safe to show.
+    /// The text of `failedCheck` must already be safe to show.
     private func withheld(_ objection: Objection, failedCheck: Verdict.Check?) -> Objection {
         // If the section that restores the backup has failed, only that failure is shown. Its text is already safe.
         if let ending = record.ending, ending.cause == .section { return ending }
@@ -67,15 +62,12 @@ struct WithheldChange {
         return safe
     }
 
-    /// Returns a version of the objection's explanation that is safe to show; nil if there is none.
-    ///
-    /// This lab was restored from a backup of production. So the full explanation could reveal private data.
+    /// Returns nil if no version of the explanation is safe to show.
     private func safeExplanation(of objection: Objection, failedCheck: Verdict.Check?) -> Explanation? {
         switch objection.cause {
         case .survey: explanation("data is lost", listing: .lost)
         case .notSeen: explanation("it is not known whether data is lost", listing: .notSeen)
         case .check: failedCheck.map { Explanation(["\($0.name): \($0.seen)"]) }
-        // The cause `.backup` means that the check of the scheduled jobs has objected.
         case .backup: objection.withoutOutput
         case .restart: "the change does not survive a boot"
         case .notApplied, .memoryLimit, .outage: objection.explanation
@@ -83,7 +75,6 @@ struct WithheldChange {
         }
     }
 
-    /// Returns the headline and the first three effects of one kind; nil if there is no such effect.
     private func explanation(_ headline: String, listing kind: Effect.Kind) -> Explanation? {
         let listed = effects.filter { $0.kind == kind }.prefix(3)
         guard !listed.isEmpty else { return nil }

@@ -17,8 +17,6 @@ package struct AnswersRecord: Codable, Sendable {
     }
 
     /// The answers before the change or the fault.
-    ///
-    /// The later answers in ``rounds`` are compared with them.
     package let base: BaseAnswers
     package var rounds: [Round] = []
 

@@ -1,9 +1,7 @@
 package import Evidence
 package import Foundation
 
-/// Everything that the phases of a case have observed.
-///
-/// It is the only input of ``Ruling``.
+/// Everything that the phases of a case have observed, which is the only input of ``Ruling``.
 ///
 /// A record can be saved as JSON and judged again. It is not part of the evidence, and only the version that wrote
 /// it can read it. All times are seconds since the start of the case.
@@ -26,9 +24,7 @@ package struct CaseRecord: Codable, Sendable {
         package var humanSeconds = 0.0
         /// The step numbers, from 1, after which the operator broke off and began the section again.
         package var breaks: [Int] = []
-        /// The complaint that the section did not tell the operator about lost writes.
-        ///
-        /// It is nil if the section reported the loss, or did not have to.
+        /// The complaint that the section did not tell the operator about lost writes; nil if it did, or did not have to.
         package var silence: String?
     }
 
@@ -58,9 +54,7 @@ package struct CaseRecord: Codable, Sendable {
     /// The text that replaces output in the evidence if the output may quote a real backup.
     package static let withheld = Verdict.withheld
 
-    /// The unfinished verdict.
-    ///
-    /// It contains the facts that need no judging, such as the fault and the steps.
+    /// The unfinished verdict, with the facts that need no judging, such as the fault and the steps.
     package var draft: Verdict
     /// The conditions that the case must meet besides the health checks and the ledger; nil if the lab is not surveyed.
     package var rules: RecoveryRules?
@@ -100,9 +94,7 @@ package struct CaseRecord: Codable, Sendable {
 
     package init(_ draft: Verdict) { self.draft = draft }
 
-    /// Whether the case belongs to a drill.
-    ///
-    /// It is false for an applied change, and for a fidelity gate (a test that the lab is still like production).
+    /// False for an applied change and for a fidelity gate.
     package var isDrill: Bool { draft.kind == nil }
 
     /// Whether the lab has come up again, after a reboot or with new pods in place of one.
@@ -114,10 +106,10 @@ package struct CaseRecord: Codable, Sendable {
     /// Whether every check in ``draft`` has succeeded so far.
     package var holds: Bool { draft.checks?.allSatisfy(\.holds) ?? true }
 
-    /// The name that messages use for what is judged: `the recovery` or `the change`.
+    /// The name that messages use for what is judged.
     package var subject: String { change == nil ? "the recovery" : "the change" }
 
-    /// The name that messages use for what was done to the lab: `the fault` or `the change`.
+    /// The name that messages use for what was done to the lab.
     package var event: String { change == nil ? "the fault" : "the change" }
 
     /// The ``ending`` of a run that was interrupted.

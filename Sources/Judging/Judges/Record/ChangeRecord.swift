@@ -4,7 +4,7 @@ package import Surveys
 
 /// The part of a case's record that exists only for an applied change.
 package struct ChangeRecord: Codable, Sendable {
-    /// The schema whose rules judge the change. The first three have the same ones.
+    /// The schema whose rules judge the change; the first three schemas have the same rules.
     package var schema: ProfileManifest.Version {
         get { isEnforced ? .four : .three }
         set { isEnforced = newValue.judgesChangesBySurvey }

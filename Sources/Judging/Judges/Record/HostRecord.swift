@@ -8,9 +8,7 @@ package struct HostRecord: Codable, Sendable {
     /// A period in which the host slowed down or paused the case.
     package struct Delay: Codable, Sendable {
         let span: ClosedRange<Double>
-        /// The share of a processor that the case could get in this period.
-        ///
-        /// It is 0 if the case was paused.
+        /// The share of a processor that the case could get in this period; 0 if the case was paused.
         package let share: Double
 
         package init(span: ClosedRange<Double>, share: Double) {
@@ -35,8 +33,7 @@ package struct HostRecord: Codable, Sendable {
     ///
     /// The replacement names the host's problem, and makes the case unproven instead of failed.
     func excusing(_ objections: [Objection], ofDrill isDrill: Bool) -> [Objection] {
-        // `stop` is set if the drill had to stop a machine to protect the host's disk. That was not part of the case,
-        // so the case proves nothing, even if no check has objected.
+        // Stopping a machine was not part of the case, so the case proves nothing, even if no check has objected.
         if let reasonForStop = stop { return [.unproven(.host, Explanation([reasonForStop]))] }
         // A killed machine or a full disk can explain any objection. But a case without objections still passes.
         if let hostProblem = harm, !objections.isEmpty { return [blamingHost(hostProblem, for: objections)] }
@@ -45,7 +42,6 @@ package struct HostRecord: Codable, Sendable {
         return objections.map(excusingTimeout)
     }
 
-    /// Returns an objection that says that the host slept, followed by the objections that sleep cannot explain.
     private func excusingSleep(of seconds: Double, _ objections: [Objection], ofDrill isDrill: Bool)
         -> [Objection]
     {
@@ -53,27 +49,21 @@ package struct HostRecord: Codable, Sendable {
             "this host slept for \(seconds.asTime) in the middle of the drill, so the drill "
             + "proves nothing: keep the host awake and drill again"
         let objectionToSleep = blamingHost(words, for: objections)
-        // The host computer was suspended during the case. A change is judged by a list of checks, some of which
-        // measure time. So for any case that is not a drill, the suspension replaces all other objections.
+        // Some of the checks that judge a change measure time, so the sleep replaces all other objections.
         guard isDrill else { return [objectionToSleep] }
         // In a drill, sleep can explain a timeout, but not a wrong command or a lost write.
         let withoutTimeouts = objections.filter { $0.wait == nil }
         return [objectionToSleep] + withoutTimeouts
     }
 
-    /// Returns an objection that makes the case unproven, names the host's problem, and quotes the gravest objection.
     private func blamingHost(_ problem: String, for objections: [Objection]) -> Objection {
         let lastSeen: Explanation = objections.gravest.map { "last seen: \($0)" } ?? Explanation([])
         return .unproven(.host, Explanation([problem]) + lastSeen)
     }
 
-    /// Turns a timeout into an unproven result if the host was busy or paused for enough of the wait.
-    ///
-    /// Returns any other objection unchanged.
     private func excusingTimeout(_ objection: Objection) -> Objection {
         guard let wait = objection.wait, let reason = excuse(for: wait) else { return objection }
-        // An objection to an outage or to an answer normally advises the user to allow it with `mayDiffer`. The host is
-        // to blame here, so give other advice.
+        // Such an objection normally advises `mayDiffer`. The host is to blame here, so give other advice.
         let advisesDeclaration = [.outage, .answers].contains(objection.cause)
         let next = advisesDeclaration ? "Run the case again on an idle host." : nil
         return .unproven(.host, Explanation([reason], next: next) + "last seen: \(objection)")
@@ -81,14 +71,11 @@ package struct HostRecord: Codable, Sendable {
 
     /// Describes how the host delayed the case during a wait; nil if the delay is too short to explain the timeout.
     func excuse(for wait: Objection.Wait) -> String? {
-        // `share` is the fraction of a processor that the case could get.
         let pauses = delays.filter { $0.share == 0 }
         let slowdowns = delays.filter { $0.share != 0 }
         let pausedSeconds = secondsLost(to: pauses, during: wait)
         let busySeconds = secondsLost(to: slowdowns, during: wait)
         let lostSeconds = pausedSeconds + busySeconds
-        // `wait.lacking` is how many more seconds the case would have needed. Blame the host only if its delays have
-        // cost the case at least that many seconds, and at least one second.
         guard lostSeconds >= max(wait.lacking, 1) else { return nil }
         let state = pausedSeconds > busySeconds ? "suspended or paused" : "busy with other work"
         let waitedSeconds = wait.span.upperBound - wait.span.lowerBound

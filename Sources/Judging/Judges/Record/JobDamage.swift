@@ -13,11 +13,6 @@ package struct JobDamage: Codable, Sendable {
     /// Whether some or all of the item's data is gone.
     let isLoss: Bool
 
-    /// Records a difference that was first seen just after a job had run.
-    ///
-    /// - Parameters:
-    ///   - job: The id of that job.
-    ///   - others: The ids of earlier jobs that could also have caused the difference.
     package init(_ finding: SurveyComparison.ItemFinding, by job: String, or others: [String]) {
         self.job = job
         otherJobs = others.isEmpty ? nil : others

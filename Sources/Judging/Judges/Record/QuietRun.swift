@@ -11,22 +11,18 @@ package struct QuietRun: Codable, Sendable {
         /// The longest is ten minutes, even for a recovery by hand that has taken hours.
         private static let lengths = [10] + stride(from: 30, through: 600, by: 30)
 
-        /// Whether the run takes the same backup as the case.
         package var takesBackup = false
         /// Whether the run repeats the simple HTTP GET requests that the case's section sends.
         ///
         /// Even such a request can change data, such as a counter of visits.
         package var repeatsRequests = false
-        /// Whether the run restarts the machines.
         package var restarts = false
         /// The seconds that the lab runs after its last boot.
         ///
         /// With 0, it runs only until each store has taken a write.
         package var seconds = 0
 
-        /// The simplest plan.
-        ///
-        /// It does not depend on the case, so all cases of a lab share it.
+        /// The simplest plan, which all cases of a lab share.
         package static func plain(restarts: Bool) -> Plan { Plan(restarts: restarts) }
 
         /// Rounds the duration of a case up to one of ``lengths``, or down to the longest of them.
@@ -40,7 +36,6 @@ package struct QuietRun: Codable, Sendable {
         ///
         /// For example, a run of 30 s is also surveyed after 0 s and after 10 s. So it has three stages.
         package var stages: [Plan] {
-            /// Returns a copy of this plan that has the given restart and length.
             func stage(restarts: Bool, seconds: Int) -> Plan {
                 Plan(
                     takesBackup: takesBackup, repeatsRequests: repeatsRequests, restarts: restarts,
@@ -66,7 +61,6 @@ package struct QuietRun: Codable, Sendable {
     }
 
     package let plan: Plan
-    /// Everything that changed by itself during this run.
     package var churn: Churn
     /// The surveys from which ``churn`` was computed.
     ///
@@ -76,9 +70,7 @@ package struct QuietRun: Codable, Sendable {
     ///
     /// After an error, ``churn`` may lack some of the things that change by themselves.
     package let doubt: String?
-    /// Whether an HTTP request in this run ended with an error.
-    ///
-    /// A quiet run does not follow the section, but may send the section's HTTP GET requests to see what they change.
+    /// Whether one of the section's repeated HTTP requests ended with an error in this run.
     package var lacksRequest = false
     /// The probes and systemd units that failed after this run's reboot; nil unless they made the run fail.
     package var failedAtBoot: Set<String>?
@@ -96,7 +88,6 @@ package struct QuietRun: Codable, Sendable {
     /// The id of every run that failed without a result.
     package static let idOfFailure = "failed"
 
-    /// Creates the record of a run that failed without a result.
     package init(_ plan: Plan, failure: String) {
         self.init(plan, churn: Churn(), doubt: failure)
         id = Self.idOfFailure
@@ -104,7 +95,6 @@ package struct QuietRun: Codable, Sendable {
 }
 
 extension [QuietRun] {
-    /// Everything that changed by itself in any of these runs.
     package var churn: Churn {
         reduce(into: Churn()) { total, run in total.add(run.churn) }
     }

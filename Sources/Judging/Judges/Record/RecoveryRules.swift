@@ -3,7 +3,7 @@ package import Surveys
 
 /// The conditions that a recovery must meet in one case, in addition to the health checks and the ledger.
 package struct RecoveryRules: Codable, Sendable {
-    /// The schema whose rules judge the case. The first two have the same ones.
+    /// The schema whose rules judge the case; the first two schemas have the same rules.
     package var schema: ProfileManifest.Version {
         get { accountsForDamage ? .four : areEnforced ? .three : .two }
         set {

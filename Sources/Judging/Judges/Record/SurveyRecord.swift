@@ -30,13 +30,9 @@ package struct SurveyRecord: Codable, Sendable {
 
     /// The survey of the lab before the clients started.
     package let before: LabSurvey
-    /// The short quiet runs that every case of this lab starts with.
-    ///
-    /// They do not depend on the case, so all cases share them.
+    /// The short quiet runs that every case of this lab starts with, and that all cases share.
     package var plainRuns: [QuietRun]
-    /// Surveys from during the case.
-    ///
-    /// They show which files the fault damaged.
+    /// Surveys from during the case, which show which files the fault damaged.
     package var history = CaseHistory()
     /// Where the lab's files came from, such as a playbook; nil unless the case is an applied change.
     ///
@@ -76,13 +72,9 @@ package struct SurveyRecord: Codable, Sendable {
         self.plainRuns = plainRuns
     }
 
-    /// Returns the quiet runs that may explain the differences in a survey.
+    /// Returns the shared quiet runs, and those that were added for this survey or for an earlier one.
     ///
-    /// These are the runs that all cases share, and the runs that were added for this survey or for an earlier one.
-    ///
-    /// - Parameters:
-    ///   - after: The survey.
-    ///   - index: The position that the survey has in ``readings``, or will have once it is added.
+    /// `index` is the position that the survey has in ``readings``, or will have once it is added.
     func quietRuns(for after: LabSurvey, at index: Int) -> [QuietRun] {
         let hasCaseRestartedSomething = before.hasRestarted(by: after)
         // A quiet run with a reboot may explain a difference only if the case has restarted something too.
@@ -96,7 +88,6 @@ package struct SurveyRecord: Codable, Sendable {
         return runs
     }
 
-    /// Returns everything that changes by itself, as seen in the quiet runs that apply to this survey.
     func churn(for after: LabSurvey, at index: Int) -> Churn {
         quietRuns(for: after, at: index).churn
     }
@@ -125,14 +116,12 @@ package struct SurveyRecord: Codable, Sendable {
         guard let after = readings.first?.after else { return false }
         let comparison = compare(after, at: 0, by: rules)
         guard !alreadyFailsCase(comparison) else { return false }
-        // `declared` lists the differences that the user has allowed with `mayDiffer`. An allowed difference in a
-        // setting or an account can still break a backup job or a service, so it needs the same tests.
+        // An allowed difference in a setting or an account can still break a backup job or a service.
         let allowedFindings = comparison.declared
         if allowedFindings.contains(where: Self.isChangeOfSetUp) { return true }
         return SetUpChange(from: before, to: after, churn: churn(for: after, at: 0)).altersTheLab
     }
 
-    /// Whether the finding is about changed set-up, such as an account, and not about data.
     private static func isChangeOfSetUp(_ finding: SurveyComparison.ItemFinding) -> Bool {
         let dataKinds: [LabSurvey.Kind] = [
             .table, .sequence, .keyspace, .dump, .repository, .folder, .volume, .application,
@@ -140,7 +129,6 @@ package struct SurveyRecord: Codable, Sendable {
         return !dataKinds.contains(finding.item.kind) && !finding.changes.isEmpty
     }
 
-    /// Whether the comparison has a difference that no further quiet run could explain.
     private func alreadyFailsCase(_ comparison: SurveyComparison) -> Bool {
         comparison.differences.contains { $0.isFinal(named: named) }
     }
@@ -161,10 +149,7 @@ package struct SurveyRecord: Codable, Sendable {
         }
     }
 
-    /// Returns an experiment (a trial) for the files that a change has overwritten, to learn whether they hold data.
-    ///
-    /// A trial deletes a file and restarts its service. If the service creates the file again, the file is not data,
-    /// and the change may overwrite it.
+    /// Returns the trials that show whether the files that a change has overwritten hold data.
     package func remakeTrials(by rules: RecoveryRules) -> [RemakeTrial] {
         let isChange = origins != nil
         let followsRestore = restored != nil
@@ -176,17 +161,13 @@ package struct SurveyRecord: Codable, Sendable {
         return RemakeTrial.all(for: differences, in: before)
     }
 
-    /// Records the ids of the files that a service creates again after they were deleted.
-    ///
-    /// Such files no longer count as data. So the cached comparisons are out of date, and are cleared.
+    /// Files that a service creates again no longer count as data, so the cached comparisons are cleared.
     package mutating func add(remadeFiles: Set<String>) {
         origins?.remadeFiles = remadeFiles
         for index in readings.indices { readings[index].comparison = nil }
     }
 
-    /// Records the services after the reboot.
-    ///
-    /// One that has ended well is no longer missed, so the cached comparison is then out of date.
+    /// A service that has ended well is no longer missed, so the cached comparison is then out of date.
     package mutating func add(servicesAfterBoot statuses: [ServiceStatus]) {
         let endedEarlier = services?.ended
         services?.afterBoot = statuses
@@ -195,14 +176,10 @@ package struct SurveyRecord: Codable, Sendable {
         }
     }
 
-    /// The time at which the last survey began.
-    ///
-    /// The lab was healthy by then.
+    /// The lab was healthy by this time.
     package var lastReadingBegan: Double? { readings.last?.wait.span.lowerBound }
 
-    /// Compares a survey that is not yet in ``readings`` with the first survey.
-    ///
-    /// It uses the strictest rules, those of `schema: 4` in the manifest.
+    /// Compares a survey that is not yet in ``readings`` with the first survey, by the rules of the newest schema.
     package func compare(_ after: LabSurvey, by rules: RecoveryRules) -> SurveyComparison {
         compare(after, at: readings.count, by: rules)
     }
@@ -211,28 +188,22 @@ package struct SurveyRecord: Codable, Sendable {
     func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules) -> SurveyComparison {
         if let cached = cachedComparison(at: index) { return cached }
         var comparison = compareUsingQuietRuns(after, at: index, by: rules)
-        // The data may be complete, but less safe than before. So also report broken replicas, WAL archives and
-        // certificates.
+        // The data may be complete, but less safe than before.
         comparison.addProtection(from: before, to: after)
         return comparison
     }
 
-    /// Returns the cached comparison of the survey at `index`; nil if there is none, or if it is out of date.
-    ///
-    /// Adding a quiet run makes it out of date, because that run may explain some of the differences.
+    /// An added quiet run makes the cache out of date, because that run may explain some of the differences.
     private func cachedComparison(at index: Int) -> SurveyComparison? {
         let hasAddedQuietRuns = readings.contains { !$0.quietRuns.isEmpty }
         guard index < readings.count, !hasAddedQuietRuns else { return nil }
         return readings[index].comparison
     }
 
-    /// Compares a survey with the first survey, and ignores what also changes in the quiet runs.
     private func compareUsingQuietRuns(_ after: LabSurvey, at index: Int, by rules: RecoveryRules)
         -> SurveyComparison
     {
         let allRuns = quietRuns(for: after, at: index)
-        // A quiet run does not follow the section, but it may send the section's HTTP GET requests to see what they
-        // change. So compare twice: first without the help of such runs, and then with it.
         let runsWithoutRequests = allRuns.filter { !$0.plan.repeatsRequests }
         let withoutRequests = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
         guard allRuns.contains(where: \.plan.repeatsRequests) else { return withoutRequests }
@@ -242,16 +213,11 @@ package struct SurveyRecord: Codable, Sendable {
         return withoutRequests.explained(by: withRequests)
     }
 
-    /// Compares a survey with the first survey, and ignores the differences that `churn` lists as normal.
-    ///
-    /// After `drillctl apply`, only the data is compared. After a recovery, the settings are compared too.
-    ///
-    /// - Parameter index: The position of the survey in ``readings``; 0 is right after the change or the recovery.
+    /// After a change, only the data is compared; after a recovery, the settings are compared too.
     private func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules, churn: Churn)
         -> SurveyComparison
     {
         let isLaterSurvey = index > 0
-        // `origins` is set only if the case is an applied change.
         if let origins {
             var kept = KeptData(from: before, to: after, origins: origins, churn: churn)
             if isLaterSurvey { addServicesIfRebooted(by: after, to: &kept, churn: churn) }
@@ -266,8 +232,6 @@ package struct SurveyRecord: Codable, Sendable {
             history: history)
     }
 
-    /// Adds the lab's services to the items that `kept` compares, if the lab has rebooted since the change.
-    ///
     /// A service that ran after the change must run again after the reboot, unless it ends by itself.
     private func addServicesIfRebooted(by laterSurvey: LabSurvey, to kept: inout KeptData, churn: Churn) {
         var afterChange = readings[0].after
@@ -279,9 +243,7 @@ package struct SurveyRecord: Codable, Sendable {
 }
 
 extension RecoveryRules {
-    /// Returns the findings by which the case is judged.
-    ///
-    /// With `schema: 4` in the manifest, these are all findings. A lower `schema` has milder rules, and so fewer findings.
+    /// Returns the findings by which the case is judged; an older schema has milder rules, and so fewer findings.
     package func counted(of all: SurveyComparison) -> SurveyComparison {
         schema.accountsForDamage ? all : all.withoutExtras
     }
