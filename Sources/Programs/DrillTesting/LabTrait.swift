@@ -2,7 +2,7 @@ public import DrillKit
 public import Machines
 public import Testing
 
-/// What a suite of drills works with: the workshop and the checkpoint, or why there is none.
+/// What a suite of drills works with: the profile's workshop and its checkpoint.
 public struct LabBench: Sendable {
     /// The workshop of the suite's profile.
     public let workshop: Workshop

@@ -61,7 +61,7 @@ extension DrillCase {
         return try isLonghornChosen ? [] : cases
     }
 
-    /// The same for a suite in `Longhorn`. These suites get all cases of that example, and none of another profile.
+    /// The cases of a drill, for a suite in `Longhorn`; none unless the Longhorn example is the chosen profile.
     package static func ofLonghorn(_ drill: String) throws -> [DrillCase] {
         guard try isLonghornChosen else {
             try TestFront.refuseWithoutLonghorn()
@@ -76,9 +76,9 @@ extension DrillCase {
         get throws { try TestFront.runner.environment.checkout.isLonghornExample }
     }
 
-    /// The cases of all drills of the chosen profile but these, which have suites of their own.
+    /// The cases of the chosen profile's drills, except for `drills`, which have suites of their own.
     ///
-    /// CASES narrows them down as well, and so does the choice of `make drill`.
+    /// CASES narrows them down, and so does the choice of `make drill`.
     public static func ofDrills(except drills: [String]) throws -> [DrillCase] {
         // `make drill` always runs this suite, so the run is concluded even if every other test is skipped.
         TestFront.begin()

@@ -32,7 +32,7 @@ enum TestFront {
 
     private static let hasNoLab = Atomic(false)
 
-    /// Whether KVM works is known only once the image is built, so this says what happens without it.
+    /// Suggests the quicker profile `cluster` if none is chosen; whether KVM works is known only once the image is built.
     private static func offerCluster() {
         guard Settings.current.profile == nil, let environment = try? runner.environment,
             environment.checkout.kind != .repository, environment.profile.name == Checkout.defaultProfile
@@ -54,7 +54,7 @@ enum TestFront {
         return atexit { TestFront.conclude() } == 0
     }()
 
-    /// Says what a `swift test` without any choice is about to do, since that takes long.
+    /// Announces what `swift test` will run if no option narrows it down, because that run takes long.
     private static func announceAll() {
         let choosing = ["--filter", "--skip=", "--list-tests"]
         guard
@@ -77,7 +77,7 @@ enum TestFront {
 
     /// Prints the verdicts, and fails the process unless all have passed.
     ///
-    /// Only `make drill` says which suites it has chosen, so only there a test that was skipped can be noticed.
+    /// A skipped test is noticed only under `make drill`, since only that command says which suites it has chosen.
     private static func conclude() {
         let isByMake = Settings.current.chosenByMake != nil
         guard isByMake || CurrentRun.on(.verdicts).folders != nil else { return }
@@ -101,7 +101,7 @@ enum TestFront {
         }
     }
 
-    /// The same for a suite in `Longhorn`, while another profile is chosen. Only the first one throws.
+    /// Throws, once, if `--filter` leaves only suites in `Longhorn` while another profile is chosen.
     static func refuseWithoutLonghorn() throws {
         let profile = try runner.environment.profile
         // This ignores CASES. If that leaves nothing to drill, the profile's own suites say so.
@@ -112,7 +112,6 @@ enum TestFront {
 
     private static let hasRefusedLonghorn = Atomic(false)
 
-    /// The values of `--filter`.
     private static var filters: [String] {
         let arguments = CommandLine.arguments
         return zip(arguments, arguments.dropFirst()).compactMap { before, word in

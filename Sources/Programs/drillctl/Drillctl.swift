@@ -65,8 +65,8 @@ struct Drillctl: AsyncParsableCommand {
             }
             if let problem = Output.problem { throw problem }
         } catch let help as CleanExit {
-            // A group such as `drillctl map` does nothing by itself. It must fail, or a script that left out the
-            // subcommand would go on.
+            // A group such as `drillctl map` does nothing by itself. It must fail, or a script that forgot the subcommand
+            // would continue.
             tell("name one of its subcommands")
             try? FileHandle.standardError.write(contentsOf: Data("\n\(fullMessage(for: help))\n".utf8))
             Foundation.exit(ExitCode.validationFailure.rawValue)
@@ -101,7 +101,7 @@ private func inWords(_ error: any Error) -> String {
 enum ExitStatus {
     /// The answer is no.
     static let no = ExitCode(1)
-    /// It could not be done.
+    /// The command could not do its work.
     static let couldNot = ExitCode(2)
     /// A change has no file that can take effect in the lab, and nothing is wrong.
     static let nothingToApply = ExitCode(3)

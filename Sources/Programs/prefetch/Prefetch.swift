@@ -27,7 +27,7 @@ struct Prefetch {
         }
     }
 
-    /// Progress goes to the build's log, but the user sees at once what is missing.
+    /// Sends progress to the build's log, and warnings to standard error, where the user sees them at once.
     @Sendable private static func report(_ line: String) {
         guard !line.hasPrefix("warning:") else { return warn(line) }
         FileHandle.standardOutput.write(Data("prefetch: \(line)\n".utf8))

@@ -1,4 +1,4 @@
-/// Why something at the wall could not be done.
+/// An error in setting up or using a sandbox's isolation.
 public enum BoundaryError: Error, Sendable, CustomStringConvertible {
     /// The host lacks what a namespace needs; `remedy` is the command that mends it.
     case hostLacks(what: String, remedy: String)

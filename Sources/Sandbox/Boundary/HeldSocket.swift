@@ -4,7 +4,7 @@ import Foundation
 public final class HeldSocket: Sendable {
     private let descriptor: Int32
 
-    /// Takes over the descriptor of a socket's place in the file system.
+    /// Takes ownership of a descriptor that refers to the socket's file.
     init(_ descriptor: Int32) { self.descriptor = descriptor }
 
     deinit { close(descriptor) }

@@ -6,7 +6,7 @@ import Foundation
     import SystemPackage
 #endif
 
-/// The few things the wall asks of the host's file system.
+/// Small helpers for the host's file system.
 package enum HostFiles {
     /// Opens a log for appending, readable by its owner alone.
     static func openLog(_ path: String) throws -> FileDescriptor {
@@ -17,13 +17,13 @@ package enum HostFiles {
 
     /// Makes a folder, and those above it, for its owner alone.
     package static func makePrivateFolder(_ path: String) throws {
-        // Foundation sets the mode afterwards. A second command that starts in between would refuse the open folder.
+        // Use mkdir, since Foundation sets the mode only afterwards, and another command would refuse the still open folder.
         var folder = FilePath(root: FilePath(path).root)
         for part in FilePath(path).components {
             folder.append(part)
             mkdir(folder.string, 0o700)
         }
-        // If that has failed, this throws the reason.
+        // If mkdir has failed, this call throws an error with the reason.
         try FileManager.default.createDirectory(
             atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
     }

@@ -1,5 +1,5 @@
 extension SocketTrace {
-    /// The released name of ``ForbiddenCall``.
+    /// The former name of ``ForbiddenCall``.
     @available(*, deprecated, renamed: "ForbiddenCall")
     public typealias Finding = ForbiddenCall
 }

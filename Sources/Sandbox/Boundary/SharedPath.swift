@@ -1,10 +1,10 @@
 public import Foundation
 
-/// A path of the host that a sandbox can write to as well, so no link on it is followed.
+/// A host path that a sandbox can write to as well, so no link in it is followed.
 ///
-/// Root inside could leave a link there, to one of the operator's files or to the socket of one of the host's daemons,
-/// and the harness would follow it. So each part of the path is opened separately, relative to the one before it, with
-/// `O_NOFOLLOW` (open(2)).
+/// Root in the sandbox could leave a link there, to one of the operator's files or to the socket of a host daemon, and the
+/// harness would follow it. So each part of the path is opened separately, relative to the one before it, with `O_NOFOLLOW`
+/// (open(2)).
 public struct SharedPath: Sendable, CustomStringConvertible {
     /// The absolute path.
     public let description: String

@@ -2,7 +2,7 @@ import Boundary
 import Foundation
 import Machines
 
-/// Tries what container machines need of the host.
+/// Checks that the host has what container machines need.
 enum ContainerHost {
     static func findings() async -> [HostFinding] {
         let ids = await finding("subordinate ids") {
@@ -31,7 +31,7 @@ enum ContainerHost {
         return requirements + [machine]
     }
 
-    /// Boots one machine as a lab does, since a host can meet each requirement and still fail at that.
+    /// Boots one machine as a lab does, since a host can meet each requirement and still fail to boot one.
     static func tryMachine(from cache: Cache) async throws -> String {
         let runtime = try await ContainerRuntime(files: ContainerImage(atHandIn: cache))
         return try await Site.withTrial(of: runtime, in: .open()) { site, spec in
@@ -70,7 +70,7 @@ enum ContainerHost {
         return own.path
     }
 
-    /// Mounts an empty machine where sandboxes live, because not every file system can be an upper layer.
+    /// Mounts an empty machine's overlay in the sandboxes' folder, because not every file system can be an upper layer.
     private static func tryOverlay() async throws -> String {
         let runs = try RunFolders.open().root
         let folder = "\(runs)/doctor-\(UUID().uuidString)"
@@ -94,7 +94,7 @@ enum ContainerHost {
         return "one was mounted in \(runs)"
     }
 
-    /// Every systemd, kubelet and container shim takes some, and all of them count as this user's.
+    /// Checks the limit of inotify instances: every systemd, kubelet and container shim uses some of this user's.
     private static var watches: HostFinding {
         let name = "inotify instances"
         let needed = 512

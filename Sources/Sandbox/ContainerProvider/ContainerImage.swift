@@ -2,10 +2,10 @@ import Boundary
 import Foundation
 package import Machines
 
-/// The read-only files below every machine of a lab: a Debian tree, and over it the lab's packages, its user, a
-/// stock server's settings, the packages that are offered, and the lab's programs.
+/// The read-only layers of every machine of a lab.
 ///
-/// Each is a cache entry of its own, so that Debian is built only once for each release.
+/// From the bottom: Debian, the lab's packages, its user, a stock server's settings, the packages offered to apt, and the
+/// lab's programs. Each is a cache entry of its own, so that Debian is built only once for each release.
 package struct ContainerImage: Sendable {
     /// The ids that own the files.
     let ids: SubordinateIDs
@@ -18,7 +18,7 @@ package struct ContainerImage: Sendable {
     /// The lowest entries, which have all installed packages and all accounts.
     package var system: [CacheEntry] { entries.filter { ["image", "packages", "user"].contains($0.kind) } }
 
-    /// The host's folder with the packages that it offers and their index; nil if it has none.
+    /// The host's folder with the packages that the image offers to apt, and their index; nil if it offers none.
     package var offers: String? {
         entries.first { $0.kind == "offers" }.map { Self.layer(in: $0.path) + DebianImage.offersFolder }
     }
@@ -61,7 +61,7 @@ package struct ContainerImage: Sendable {
         _ = try await LayerMaker(cache: cache, progress: progress, ids: .current()).debian(image)
     }
 
-    /// The Debian tree of any lab that this user has built; it has no entries if there is none.
+    /// Uses any Debian tree of this user that is already in the cache; `entries` is empty if there is none.
     init(atHandIn cache: Cache) throws {
         let ids = try SubordinateIDs.current()
         let debian = try cache.entries(ofKind: "image").first { entry in
@@ -117,13 +117,13 @@ package struct ContainerImage: Sendable {
                 step: "make the sandbox's index of packages")
         }
 
-        /// The layer with all that a script changes in a Debian tree, which it finds in `./root`.
+        /// Runs a script on a Debian tree, which the script finds in `./root`, and returns its changes as a layer.
         private func changes(
             _ kind: String, by script: [UInt8], _ arguments: [String], over debian: [CacheEntry], step: String
         ) async throws -> CacheEntry {
             let command = ["bash", "-c", String(decoding: script, as: UTF8.self), kind] + arguments
             let keep = String(decoding: PackageResources.layer_sh, as: UTF8.self)
-            // The versions that are offered fit the tree as it was built, not its inputs.
+            // The key uses the tree's manifest, not its inputs, because the offered versions must match the tree as built.
             let inputs = "\(command) \(try debian.map { try FileDigest.sha256(of: $0.manifest) })"
             // Unlike other entries, this one grows. Each file is checked against Debian's index when it is used.
             let debs = try await cache.entry(kind: "debs", key: CacheKey()) { _ in }

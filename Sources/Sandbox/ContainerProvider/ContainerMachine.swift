@@ -8,16 +8,16 @@ actor ContainerMachine: SharedKernelMachine {
     let site: Site
     let files: MachineFiles
     private let scripts: Scripts
-    /// Holds `system`, which the machine's systemd owns, and `commands`, for those of the harness.
+    /// The parent of two cgroups: `system` for the machine's systemd, and `commands` for the harness's commands.
     private let cgroup: ControlGroup
-    /// Whether it has cgroup controllers, and is held to its memory.
+    /// Whether the machine has cgroup controllers and a memory limit.
     private let isLimited: Bool
-    /// The current boot; nil once it was ended from here.
+    /// The process of the current boot; nil once the harness has ended it.
     private var process: NamespaceProcess?
-    /// Boots the machine again when it asks for that.
+    /// The task that boots the machine again after a reboot from inside.
     private var rebooter: Task<Void, Never>?
     private var smallDisks = SmallDisks()
-    /// The folder from which its files were restored, and whose large ones they still share.
+    /// The checkpoint that the machine was restored from, with which it still shares its large files.
     private var origin: String?
     private var isFrozen = false
     private(set) var isPluggedIn = true
@@ -70,7 +70,7 @@ actor ContainerMachine: SharedKernelMachine {
         guard seed == nil else { throw lacks(.volatileDisk, to: "lose some of its writes") }
         await stopRebooting()
         guard let process else { return }
-        // The kernel would close the connections of killed processes, and so tell the peers. A power cut does not.
+        // Freeze first, or the kernel would close the killed processes' connections. A power cut tells no peer.
         if isOn { try await setFrozen(true) }
         try cgroup.kill()
         await process.kill()
@@ -201,7 +201,7 @@ actor ContainerMachine: SharedKernelMachine {
         guard frozen != isFrozen else { return }
         try cgroup.setFrozen(frozen)
         isFrozen = frozen
-        // The host's kernel would go on answering pings and accepting connections for frozen processes.
+        // Take the link down too, or the host's kernel would answer pings and accept connections for frozen processes.
         try await updateLink()
     }
 
@@ -214,7 +214,7 @@ actor ContainerMachine: SharedKernelMachine {
         let said = try await site.namespace.run(
             ["ip", "link", "set", "dev", name, isPluggedIn && !isFrozen ? "up" : "down"],
             deadline: .seconds(30))
-        // A machine that does not run has no cable; its next boot lays one.
+        // A machine that does not run has no link, so the command may fail. Its next boot creates the link.
         guard said.succeeded || systemd == nil else {
             throw MachineError(
                 "\(name): its network cable could not be plugged in or out", lastSeen: said.lastWords)
@@ -223,7 +223,7 @@ actor ContainerMachine: SharedKernelMachine {
 
     // MARK: Commands
 
-    /// The host's pid of the machine's first process, once that is systemd: until then it sees the host's files.
+    /// The host's pid of the machine's first process; nil until that is systemd, since before it sees the host's files.
     var systemd: Int32? {
         process?.commandProcessID.flatMap { supervisor in
             HostProcesses.children(of: supervisor).first { HostProcesses.program(of: $0) == "systemd" }

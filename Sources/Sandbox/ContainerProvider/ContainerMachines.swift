@@ -26,13 +26,13 @@ public struct ContainerMachines: Provider {
     /// Makes the provider; the host is not looked at before it is used.
     public init() {}
 
-    /// Half of what the plan gives its machines, which have no kernel and no page cache of their own.
+    /// Half of the plan's memory, because containers have no kernel and no page cache of their own.
     public func memoryMB(of plan: LabPlan) -> Int { plan.memoryMB / 2 }
 
     /// Tries subordinate ids, a delegated cgroup, an overlay in a user namespace, and then one machine.
     public func hostChecks() async -> [HostFinding] { await ContainerHost.findings() }
 
-    /// The machines' files as the plays left them.
+    /// Finds or builds the checkpoint, which holds the machines' files as the plays left them.
     public func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint {
         let runtime = try await ContainerRuntime(for: builder)
         let key = try Self.key(over: runtime.image, for: builder)

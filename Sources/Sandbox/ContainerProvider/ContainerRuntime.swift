@@ -8,7 +8,7 @@ struct ContainerRuntime: Runtime {
     let acceleration: AcceleratorChoice? = nil
     private let files: ContainerImage
     private let cgroup: ControlGroup
-    /// Whether its machines have cgroup controllers, and are held to their memory.
+    /// Whether the machines have cgroup controllers and a memory limit.
     private let enforcesLimits: Bool
 
     /// The file that marks a checkpoint in which a machine has k3s.
@@ -40,7 +40,7 @@ struct ContainerRuntime: Runtime {
     /// deadlines.
     func busyCores(of plan: LabPlan) -> Double { plan.machines.count < 3 ? 0.5 : 1 }
 
-    /// Ids are unique only within one folder of sandboxes, so the name has this process's too.
+    /// A sandbox's cgroup; its name includes this pid, since sandbox ids are unique only within one `DRILL_RUNS`.
     private func cgroup(of sandbox: String) -> ControlGroup { cgroup["drill-\(getpid())-\(sandbox)"] }
 
     func prepare(_ layout: inout NamespaceLayout, for plan: LabPlan, from source: BootSource) throws {

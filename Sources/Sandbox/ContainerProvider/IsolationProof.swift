@@ -2,9 +2,9 @@ import Boundary
 import Foundation
 import Machines
 
-/// Checks what keeps a container's root from the host.
+/// Checks that a container's root user is isolated from the host.
 ///
-/// The machine's programs could lie, so whatever the host's `/proc` says about its first process is read there.
+/// The machine's programs could lie, so facts about its first process are read from the host's `/proc` where possible.
 struct IsolationProof {
     /// The host's pid of the machine's first process.
     let process: Int32
@@ -17,7 +17,7 @@ struct IsolationProof {
     /// The host's folder that all machines of the sandbox may have mounted, if the lab has one.
     var sharedDisk: String?
 
-    /// Prints what root must not find: a word for its kind, then what it is.
+    /// A script that prints what the machine's root user must not be able to reach, as lines such as `card PATH`.
     static let probe = """
         for setting in sys/kernel/core_pattern sys/vm/overcommit_memory sys/fs/file-max sysrq-trigger; do
             [ ! -w /proc/$setting ] || echo setting $setting
@@ -33,7 +33,7 @@ struct IsolationProof {
         "overlay", "proc", "sysfs", "tmpfs", "ramfs", "devpts", "mqueue", "binfmt_misc",
     ]
 
-    /// Each check's name, what must not be and is, and what to say if there is nothing.
+    /// For each check: its name, the violations found, and the text to show if there are none.
     var findings: [(name: String, wrong: [String], otherwise: String)] {
         [
             ("ids", hostIDs, "subordinate ones alone: neither the host's root nor this user"),
@@ -96,7 +96,7 @@ struct IsolationProof {
                 return false
             }
             if Self.devices.contains(mount.root), mount.type.hasSuffix("tmpfs") { return false }
-            // The kernel has one of each of these, and a namespace shows its own part.
+            // The kernel has only one instance of these file systems, and each namespace sees only its own part.
             if ["cgroup2", "nsfs"].contains(mount.type) { return false }
             return !Self.ownFileSystems.contains(mount.type) || hosts.contains(mount.device)
         }.map(\.place)

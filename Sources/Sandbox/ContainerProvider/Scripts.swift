@@ -12,18 +12,18 @@ package struct Scripts: Sendable {
         "customize.sh": String(decoding: PackageResources.customize_sh, as: UTF8.self),
     ]
 
-    /// The text of those that decide what is in an image.
+    /// The text of the scripts that decide what is in an image.
     static var recipe: String {
         String(decoding: PackageResources.image_sh + PackageResources.customize_sh, as: UTF8.self)
     }
 
-    /// Where they are.
+    /// The folder with the scripts.
     package let folder: String
 
     /// The scripts below a folder; see ``write()``.
     package init(in parent: String) { folder = "\(parent)/scripts" }
 
-    /// Writes them to their folder.
+    /// Writes the scripts to ``folder``.
     package func write() throws {
         try HostFiles.makePrivateFolder(folder)
         for (name, text) in Self.texts { try Data(text.utf8).write(to: URL(filePath: "\(folder)/\(name)")) }
@@ -32,9 +32,9 @@ package struct Scripts: Sendable {
     /// The command that runs `machine.py`, which must be started as root over subordinate ids.
     func machine(_ arguments: String...) -> [String] { python("machine.py") + arguments }
 
-    /// The command that runs one in the machine with this first process; it must be started as root over subordinate ids.
+    /// Wraps a command to run in the machine whose first process is `systemd`; start it as root over subordinate ids.
     func entering(_ systemd: Int32, cgroup: ControlGroup, _ command: [String]) -> [String] {
-        // `env` finds the program, and takes back the signals that Python ignores.
+        // `env` finds the program, and resets the signals that Python ignores to their defaults.
         python("enter.py") + [cgroup.path, "\(systemd)", "/usr/bin/env", "--default-signal", "--"] + command
     }
 
@@ -53,11 +53,11 @@ package struct Scripts: Sendable {
 package struct MachineFiles: Encodable, Sendable {
     /// The read-only layers of its root file system, the uppermost first.
     let layers: [String]
-    /// The folder with all that it writes.
+    /// The folder with everything that the machine writes.
     let disk: String
-    /// Folders that are no overlay: container runtimes keep the upper layers of their own overlays there.
+    /// Folders outside the overlay, because container runtimes keep the upper layers of their own overlays there.
     ///
-    /// k3s's is the parent of its data folder, because runbooks remove that one, and nobody can remove a mount.
+    /// For k3s this is the parent of its data folder: runbooks remove the data folder, and a mount cannot be removed.
     let plain = ["/var/lib/containerd", "/var/lib/kubelet", "/var/lib/docker", "/var/lib/rancher"]
 
     /// The files of a machine over the layers that cache entries hold, the lowest first.

@@ -3,11 +3,11 @@ import Machines
 
 /// The disk with a lab's shared folder.
 ///
-/// It belongs to no machine, so no fault of theirs reaches it.
+/// It belongs to no machine, so a machine's fault does not affect it.
 struct SharedDisk: Encodable {
-    /// Its folder on the host, which has the same parts as a machine's.
+    /// The disk's folder on the host, with the same layout as a machine's disk.
     let disk: String
-    /// Where the machines have it.
+    /// The path of the shared folder in the machines.
     let folder: String
 
     /// No machine can have this name.
@@ -20,7 +20,7 @@ struct SharedDisk: Encodable {
         self.folder = folder
     }
 
-    /// Makes it, with the files of a checkpoint or empty.
+    /// Creates the disk with the files of a checkpoint, or empty if `checkpoint` is nil.
     func restore(from checkpoint: String?, at site: Site) async throws {
         let scripts = Scripts(in: site.folder)
         try await run(

@@ -1,10 +1,10 @@
 import Boundary
 import Machines
 
-/// The file systems of a fixed size that a container machine has: without privilege, only a tmpfs has a size.
+/// A container machine's file systems of a fixed size; each is a tmpfs, since only that has a size without privilege.
 ///
-/// They are mounted outside the machine, in a mount namespace that an idle process holds and from which each boot
-/// starts. So they outlast the machine's power, and its root cannot enlarge them.
+/// They are mounted outside the machine, in a mount namespace that an idle process holds and from which each boot starts. So
+/// they survive a power cut, and the machine's root user cannot enlarge them.
 struct SmallDisks: Sendable {
     /// Where they are mounted in that namespace; `machine.py` shows them as `/dev/small-disk-N`.
     private(set) var folders: [String] = []
@@ -12,15 +12,15 @@ struct SmallDisks: Sendable {
     private(set) var sizeMB = 0
     private var holder: NamespaceProcess?
 
-    /// What makes a command of the supervisor start in that namespace.
+    /// The command prefix that enters the disks' mount namespace; empty if there are no disks.
     var entering: [String] {
         holder?.commandProcessID.map { ["/usr/bin/nsenter", "--mount=/proc/\($0)/ns/mnt", "--"] } ?? []
     }
 
-    /// The folder that the newest one has in the machine.
+    /// The newest disk's path in the machine.
     var newest: String { "/dev/small-disk-\(folders.count - 1)" }
 
-    /// These and one more.
+    /// Mounts one more disk, and returns all disks including the new one.
     func adding(sizeMB: Int, for machine: String, at site: Site) async throws -> SmallDisks {
         let folder = "\(site.folder)/machines/\(machine).small-disk-\(folders.count)"
         // The machine's root has the id 1 here.
@@ -37,6 +37,6 @@ struct SmallDisks: Sendable {
         return SmallDisks(folders: folders + [folder], sizeMB: self.sizeMB + sizeMB, holder: next)
     }
 
-    /// Gives their memory back, once the machine is off.
+    /// Frees the disks' memory; call it once the machine is off.
     func remove() async { await holder?.kill() }
 }

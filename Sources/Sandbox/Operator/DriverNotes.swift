@@ -13,7 +13,7 @@ struct DriverNotes: Sendable {
 
     /// The failures in the order in which they happened: inner subshells before outer ones.
     var failures: [Failure] = []
-    /// The processes that were left behind, "pid command line".
+    /// The processes that the step left running, each as "pid command line".
     var left: [String] = []
     /// How the shell ended, if it could still record that.
     struct Exit: Sendable, Equatable {
@@ -66,7 +66,7 @@ struct DriverNotes: Sendable {
         return inner
     }
 
-    /// Deletes the notes of the step before.
+    /// Deletes the notes of the previous step.
     static func clear(_ folder: String) {
         for name in names { try? SharedPath("\(folder)/\(name)").remove() }
     }

@@ -17,14 +17,14 @@ extension StepRecord {
         let failures = notes.filter { !isFine($0.status) && $0.line != failedLine }
         var seen: Set<FailedCommand> = []
         failedCommands = failures.map { note in
-            // A function of an earlier block has its lines there.
+            // A line outside this block belongs to a function that an earlier block defined.
             let offset = note.line - block.firstLine
             let text =
                 lines.indices.contains(offset) ? lines[offset].drop(while: \.isWhitespace) : "a function"
             return FailedCommand(line: note.line, command: String(text), status: note.status)
         }.filter { seen.insert($0).inserted }
         guard failedLine == nil, let exit else { return }
-        // No command has failed, so it was the way to them: the login.
+        // No command has failed, so the exit status comes from the login.
         if failures.isEmpty, exit > 1, !isFine(exit), let login = step.logins.first?.block {
             failedCommands = [FailedCommand(line: login.firstLine, command: login.script, status: exit)]
             return

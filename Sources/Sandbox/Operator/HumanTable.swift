@@ -2,13 +2,13 @@ import Runbooks
 
 /// What the simulated human does: one entry for each [HUMAN] item, and nothing else.
 ///
-/// He may type named secrets at named prompts and run a declared manual action. All commands come from the runbook.
+/// The human may type named secrets at named prompts and run a declared manual action. Commands come from the runbook.
 public struct HumanTable: Sendable, Equatable {
-    /// A prompt he answers.
+    /// A prompt that the simulated human answers.
     public struct Prompt: Sendable, Equatable {
         /// The prompt as the program prints it, without white space around it.
         public var text: String
-        /// The names of the secrets that he types there, one each time it appears; after the last he begins again.
+        /// The names of the secrets to type, one each time the prompt appears; after the last, the list starts again.
         public var secretNames: [String]
         /// The line of the table.
         public var line: Int
@@ -22,9 +22,9 @@ public struct HumanTable: Sendable, Equatable {
         public var item: String
         /// How many minutes a person takes for it; they count towards recovery.
         public var minutes: Double
-        /// What he does at the machines or with the off-site disk before he types anything; nil for nothing.
+        /// The manual action at the machines or the off-site disk, done before anything is typed; nil if there is none.
         public var action: ManualAction?
-        /// The prompts he answers there; none for an item that is done without the shell.
+        /// The prompts to answer; none for an item that is done without the shell.
         public var prompts: [Prompt]
         /// The line of the table.
         public var line: Int

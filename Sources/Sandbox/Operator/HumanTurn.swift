@@ -8,7 +8,7 @@ struct HumanAnswer: Sendable {
     var value: String
 }
 
-/// The simulated human at the terminal, for one step: he reads what it shows, and answers the prompts of his table.
+/// The simulated human during one step, who reads the terminal and answers the prompts of the human's table.
 ///
 /// A prompt is the text at the end of an unfinished line: the program has printed it and waits.
 final class HumanTurn: Sendable {
@@ -25,7 +25,7 @@ final class HumanTurn: Sendable {
 
     /// Begins the turn for one block.
     ///
-    /// - Parameter last: The turn for the item's block before; this one continues after its last answer.
+    /// - Parameter last: The turn of the item's previous block; this turn continues after its last answer.
     init(
         prompts: [HumanTable.Prompt], after last: HumanTurn? = nil,
         value: @escaping @Sendable (_ secretName: String) -> String
@@ -37,7 +37,7 @@ final class HumanTurn: Sendable {
         state = Mutex(begun)
     }
 
-    /// Takes in what the terminal showed; returns the answer if that ends in a prompt of the table.
+    /// Reads the terminal's new output; returns the answer if the output ends in a prompt of the table.
     func hear(_ bytes: [UInt8]) -> HumanAnswer? {
         state.withLock { state in
             let lineStart = bytes.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 }

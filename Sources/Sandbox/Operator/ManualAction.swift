@@ -1,18 +1,18 @@
-/// Something that a person does with his hands, as the human's table names it under `does`.
+/// Something that a person does by hand, as the human's table names it under `does`.
 public enum ManualAction: String, Sendable, CaseIterable {
-    /// He switches on each machine whose light is off, plugs in each loose network cable, and power-cycles each machine
-    /// whose light is on but whose screen stands still.
+    /// Switches on each machine whose light is off, plugs in each loose network cable, and power-cycles each machine that is
+    /// on but hangs.
     case bringBack = "bring-back"
-    /// He power-cycles each machine whose disk light stays on.
+    /// Power-cycles each machine whose disk light stays on.
     case powerCycle = "power-cycle"
-    /// He replaces each machine whose light is off with a new one, whose disk holds only the lab's image and his key,
-    /// and notes the host key that its screen shows.
+    /// Replaces each machine whose light is off with a new one, whose disk holds only the lab's image and the operator's
+    /// key, and notes the host key that its screen shows.
     case replace
-    /// He takes the disk out of the off-site box and plugs it into his laptop.
+    /// Takes the disk out of the off-site box and plugs it into the operator's laptop.
     case fetchDisk = "fetch-disk"
-    /// He takes that disk back into its box, and tells the box the host keys that he has noted.
+    /// Puts the disk back into the off-site box, and gives the box the noted host keys.
     case takeDiskBack = "take-disk-back"
-    /// He tells the off-site box the host keys that he has noted.
+    /// Gives the off-site box the noted host keys.
     case tellBox = "tell-box"
 
     /// Whether it changes a machine, rather than the off-site box.
@@ -26,9 +26,9 @@ public enum ManualAction: String, Sendable, CaseIterable {
 
 /// What the human saw and did on a manual action, for the journal.
 public struct ManualActionReport: Sendable, Equatable {
-    /// What he saw, such as `pi1 off; pi2 on; pi3 on`.
+    /// What the human saw, such as `pi1 off; pi2 on; pi3 on`.
     public var saw: String
-    /// What he did about it, such as `switched on pi1`.
+    /// What the human did about it, such as `switched on pi1`.
     public var did: String
 
     /// Makes a report; see the properties.
@@ -37,7 +37,7 @@ public struct ManualActionReport: Sendable, Equatable {
         self.did = did
     }
 
-    /// Adds something else that he saw and did.
+    /// Adds something else that the human saw and did.
     public mutating func add(saw: String, did: String) {
         self.saw += "; " + saw
         self.did = self.did == "nothing" ? did : self.did + "; " + did

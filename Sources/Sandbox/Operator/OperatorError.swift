@@ -3,7 +3,6 @@ public struct OperatorError: Error, Equatable, CustomStringConvertible {
     /// The whole message, for a person.
     public let description: String
 
-    /// Makes an error of its message.
     init(_ description: String) {
         self.description = description
     }

@@ -116,7 +116,7 @@ public final class OperatorShell: Sendable {
         _ = await end(of: nil, within: .seconds(5), onAnswer: { _ in })
     }
 
-    /// Gives the driver a line, or end of file, and follows the signals until the step is over.
+    /// Sends the driver a line, or end of file if nil, and reads the streams' events until the step is over.
     private func end(
         of line: String?, within deadline: Duration, onAnswer: (HumanAnswer) -> Void
     ) async -> ShellStepResult.End {

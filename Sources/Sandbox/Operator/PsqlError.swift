@@ -3,7 +3,7 @@ import Runbooks
 /// The error with which psql's output ends; its very last line is often only a `^`.
 struct PsqlError {
     let message: String
-    /// The line of psql's standard input, if it names one.
+    /// The line of psql's standard input, if the error names one.
     private let inputLine: Int?
 
     init?(in output: String) {
@@ -17,7 +17,7 @@ struct PsqlError {
         inputLine = match.1.flatMap { Int($0) }
     }
 
-    /// The runbook's line, if the block gives one here-document to psql.
+    /// The error's line in the runbook; nil unless the block gives exactly one here-document to psql.
     func line(in block: Block) -> Int? {
         let lines = block.script.split(separator: "\n", omittingEmptySubsequences: false)
         let openings = lines.indices.filter { lines[$0].contains(/psql.*[^<]<<[^<]/) }

@@ -1,20 +1,20 @@
 import Runbooks
 
-/// Runs steps in the shell that a person has logged in to.
+/// Runs steps on a machine that the runbook has logged in to.
 ///
-/// Each step is a connection of its own, so that it has an exit status and outlives no reboot. A file on the machine
-/// carries variables, functions, aliases and the working folder from one step to the next. The script travels on standard input
-/// and is in no argument list, because it may hold a secret.
+/// Each step has its own connection, so that it has an exit status and no connection has to survive a reboot. A file on the
+/// machine carries variables, functions, aliases and the working folder from one step to the next. The script is sent on
+/// standard input, never as an argument, because it may hold a secret.
 struct RemoteShell {
     private let logins: [Login]
-    /// The `ssh` command, its values set in.
+    /// The `ssh` command, with its placeholders filled in.
     private let ssh: String
     /// The name of the file in which the machine keeps the shell's state.
     private let name: String
-    /// That file's path, once `locating` has run there.
+    /// The state file's path as a shell word, valid once `locating` has run on the machine.
     private let state = #""$__drill_state""#
 
-    /// - Parameter token: Tells this section's files from those of an earlier one.
+    /// - Parameter token: Distinguishes this section's files from those of an earlier section.
     init(_ logins: [Login], token: String, values: StepValues) {
         self.logins = logins
         ssh = values.applied(to: logins.first?.block?.script ?? "ssh")
@@ -24,17 +24,17 @@ struct RemoteShell {
             .filter { $0 != "/" }
     }
 
-    /// One line for the operator's shell that runs a step there.
+    /// One line for the operator's shell that runs a step on the machine.
     func command(for step: ShellStep, onTerminal: Bool, startsJobs: Bool) -> String {
         let program = program(for: step, startsJobs: startsJobs && !onTerminal)
         guard onTerminal else { return feeding("eval \(program.shellQuoted) </dev/null") }
-        // Standard input is the terminal's, so the script goes ahead as a file.
+        // The terminal needs standard input, so the script is first uploaded as a file.
         let file = "/tmp/\(name).step"
         let upload = feeding("umask 077; printf %s \(("rm -f \(file)\n" + program).shellQuoted) >\(file)")
         return "\(upload) && \(ssh) -tt -o LogLevel=ERROR \(bash) \(file)\n"
     }
 
-    /// One line for the operator's shell that ends the jobs which steps have left there.
+    /// One line for the operator's shell that kills the background jobs which steps have left on the machine.
     var endingJobs: String { feeding("\(locating); kill $(cat \(state).jobs)") }
 
     private var locating: String { "__drill_state=${TMPDIR:-/tmp}/\(name)" }
@@ -60,7 +60,7 @@ struct RemoteShell {
         }
         step.prelude += StatementWatch.prelude(for: step)
         let startsAtHome = if case .user(_, isLoginShell: true)? = logins.last?.kind { true } else { false }
-        // A job would hold the connection open through its output, so that goes through a file.
+        // A background job's output would hold the connection open, so the output goes through a file.
         let output = startsJobs ? ">>\(state).output 2>&1" : ""
         return """
             \(locating)
@@ -89,13 +89,13 @@ struct RemoteShell {
             """
     }
 
-    /// Ends the watch for failures, before the shell ends.
+    /// Turns off errexit and the failure traps, before the shell ends.
     ///
-    /// `exit` in a login shell runs `~/.bash_logout`, and Debian's fails without a console. That is no failure of the step.
-    /// A step that comes to its end avoids that file, since the person has not logged out.
+    /// `exit` in a login shell runs `~/.bash_logout`, and Debian's fails without a console. That must not fail the step. A
+    /// step that ends without `exit` does not run that file, since the person has not logged out.
     private static let relaxing = "set +eu; trap - ERR DEBUG"
 
-    /// What bash and the connection set by themselves.
+    /// The variables that bash and the connection set themselves, which are not carried to the next step.
     private static let ownVariables =
         "BASH* | COMP_* | EPOCH* | SSH_* | SUDO_* | XDG_* | __drill* | _ | DIRSTACK | EUID | FUNCNAME | GROUPS | HISTCMD | "
         + "LINENO | PIPESTATUS | PPID | PWD | RANDOM | SECONDS | SHELLOPTS | SHLVL | SRANDOM | TERM | UID"

@@ -1,6 +1,6 @@
 public import Runbooks
 
-/// Follows a section of the runbook in one shell, as the settings that it was read with say.
+/// Follows a section of the runbook in one shell, according to the runbook's settings.
 public enum SectionFollower {
     /// Follows the section's steps in their order until one fails.
     ///
@@ -23,7 +23,7 @@ public enum SectionFollower {
             goesOn: { _ in true }, onEvent: onEvent)
     }
 
-    /// The same for an operator who may stop early: before each step, `goesOn` gets the number of those that are done.
+    /// Follows a section, but stops early if `goesOn`, called before each step with the number done, returns false.
     package static func follow(
         _ section: Section, in shell: OperatorShell, human: SimulatedHuman, bindings: [String: String],
         stepDeadline: Duration, errands: ManualActionRunner?, goesOn: (Int) async -> Bool,
@@ -53,8 +53,7 @@ public enum SectionFollower {
         for step in steps {
             guard await goesOn(outcome.steps.count) else { break }
             let entry = human.entry(for: step)
-            // An item with several blocks is one manual action, and the human continues typing where he stopped in the block
-            // before.
+            // An item with several blocks has one manual action, and its answers continue from one block to the next.
             let begins = turns[step.line] == nil
             if let entry {
                 if begins { outcome.humanMinutes += entry.minutes }

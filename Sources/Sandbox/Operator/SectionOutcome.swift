@@ -7,9 +7,9 @@ public enum SectionEvent: Sendable, Equatable {
     case stepStarted(line: Int, role: Role, item: String, command: String)
     /// The human answered a prompt by typing the named secret.
     case humanAnswered(line: Int, prompt: String, secretName: String)
-    /// The human ran a manual action: what he saw, and what he did about it.
+    /// The human ran a manual action: what was seen, and what was done about it.
     case errandRun(line: Int, saw: String, did: String)
-    /// A step ended, well or not.
+    /// A step ended, successfully or not.
     case stepFinished(StepRecord)
 }
 
@@ -54,7 +54,7 @@ public struct SectionOutcome: Sendable, Equatable {
 }
 
 extension SectionOutcome {
-    /// The parts of ``message``.
+    /// ``message`` as separate facts, with the file and line of a failed step.
     package var explanation: Explanation? {
         guard case .failed(let line, let reason) = end else { return message.map { Explanation([$0]) } }
         return Explanation(steps.last?.facts ?? [reason], at: .init(file: file, line: line))

@@ -1,9 +1,9 @@
-/// The bash program that runs for a whole section: `driver.sh`, which says how it works.
+/// The bash program that runs for a whole section; `driver.sh` explains how it works.
 enum ShellDriver {
     /// The file's name in the shell's folder.
     static let name = ".driver"
 
-    /// The last line of each block's file; a backslash before it does not continue into it.
+    /// The last line of each block's file; the empty line before it keeps a trailing backslash from joining the two.
     static let lastLine = "\n\n__drill_come\n"
 
     /// The program; it needs the terminal on descriptor 9.

@@ -36,7 +36,7 @@ public struct ShellLaunch: Sendable {
         self.environment = environment
     }
 
-    /// A shell in a sandbox's network and the operator's private root, behind the wall.
+    /// Describes an isolated shell, in a sandbox's network and the operator's private root.
     ///
     /// - Parameters:
     ///   - folder: A folder of the host for this shell alone, which sees it at `/steps`. It is created with mode 0700

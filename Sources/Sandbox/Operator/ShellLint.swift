@@ -4,7 +4,7 @@ import Subprocess
 
 /// Has bash parse a runbook's steps, and ShellCheck look for variables that nothing sets; neither runs any of them.
 public enum ShellLint {
-    /// ShellCheck's time grows faster than a script does.
+    /// The longest script that ShellCheck gets, because its run time grows faster than the script's length.
     private static let mostLines = 1_000
 
     /// Adds syntax errors and unset variables to the findings, and says what could not be checked.
@@ -80,7 +80,7 @@ public enum ShellLint {
         return errors
     }
 
-    /// Nil if ShellCheck is not installed.
+    /// The variables that each script reads without setting them; nil if ShellCheck is not installed.
     private static func unsetVariables(
         in texts: Set<String>, folder: String, shellCheck: String
     ) async throws -> [String: [(name: String, line: Int)]]? {

@@ -12,7 +12,7 @@ struct ShellStep: Sendable {
     var expectedExits: Set<Int32> = []
     /// Commands that come first, on one line; they stand above the script, so that its lines keep their numbers.
     var prelude = ""
-    /// Whether a status that is not expected fails it.
+    /// Whether an unexpected exit status fails the step.
     var isStrict = true
 
     /// The file that bash sources: empty lines, the prelude, and the script on its lines.

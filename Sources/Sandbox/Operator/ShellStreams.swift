@@ -35,7 +35,7 @@ final class ShellStreams: Sendable {
 
     func send(_ signal: Signal) { continuation.yield(signal) }
 
-    /// Sets whose turn it is at the terminal; nil between the human's steps.
+    /// Sets the human's turn that answers prompts at the terminal; nil between the human's steps.
     func setTurn(_ newTurn: HumanTurn?) { turn.withLock { $0 = newTurn } }
 
     /// Reads a pipe to its end.
@@ -49,7 +49,7 @@ final class ShellStreams: Sendable {
         send(.closed)
     }
 
-    /// Takes in what the terminal showed; returns the line that the human types in answer.
+    /// Reads the terminal's new output; returns the line that the human types in answer.
     func hear(_ bytes: [UInt8]) -> String? {
         if let status = terminal.append(bytes) {
             send(.marked(status))

@@ -1,8 +1,8 @@
 import Runbooks
 
-/// The simulated operator: a table of what he does, and the secrets that he holds.
+/// The simulated operator: a table of manual steps, and the secrets to type.
 public struct SimulatedHuman: Sendable {
-    /// What he does.
+    /// The manual steps that the simulated operator knows.
     public let table: HumanTable
     private let secrets: [String: String]
     private let slip: @Sendable (_ secretName: String, _ value: String) -> String
@@ -10,10 +10,9 @@ public struct SimulatedHuman: Sendable {
     /// Combines a table with the secrets that it names.
     ///
     /// - Parameters:
-    ///   - secrets: The safe's secrets by the names that the table uses.
-    ///   - slip: What he types in place of a secret, for tests of wrong secrets.
-    /// - Throws: `OperatorError` if the table names a secret that the safe does not hold, or one that is not one plain
-    ///   line.
+    ///   - secrets: The secrets of the secret store, by the names that the table uses.
+    ///   - slip: Returns the text to type in place of a secret, for tests of wrong secrets.
+    /// - Throws: `OperatorError` if the table names a secret that is missing, or one that is not one plain line.
     public init(
         table: HumanTable, secrets: [String: String],
         slip: @escaping @Sendable (_ secretName: String, _ value: String) -> String = { $1 }
@@ -35,13 +34,12 @@ public struct SimulatedHuman: Sendable {
         self.slip = slip
     }
 
-    /// What he types for a secret's name; nil if the safe does not hold it.
+    /// The text to type for a secret; nil if there is no secret of this name.
     func secret(named name: String) -> String? { secrets[name].map { slip(name, $0) } }
 
-    /// The names of the secrets that he holds.
     var secretNames: [String] { secrets.keys.sorted() }
 
-    /// What he does for a step: what its settings say, or else his table; nil if he does not know it.
+    /// The entry for a manual step, from the step's settings or else from the table; nil if neither has one.
     func entry(for step: Step) -> HumanTable.Entry? {
         guard let manual = step.manual else { return step.role == .human ? table.entry(for: step.item) : nil }
         return HumanTable.Entry(
@@ -50,7 +48,7 @@ public struct SimulatedHuman: Sendable {
             line: step.line)
     }
 
-    /// His turn at the terminal for one block of an item; `last` is the turn for the block before.
+    /// The turn at the terminal for one block of an item; `last` is the turn for the previous block.
     func turn(for entry: HumanTable.Entry, after last: HumanTurn? = nil) -> HumanTurn {
         HumanTurn(prompts: entry.prompts, after: last) { name in slip(name, secrets[name] ?? "") }
     }

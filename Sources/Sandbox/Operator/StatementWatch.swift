@@ -2,16 +2,16 @@ import Runbooks
 
 /// Notices the failures that bash lets pass: `cd /opt/bakup && ./verify.sh` neither trips `set -e` nor runs the ERR trap.
 ///
-/// A DEBUG trap sees each statement's status when the next one begins. A status that is not expected gets a
-/// `StatusNote`, unless the command that gave it was a question, as in `[ -e x ] && y`. The script itself is not changed.
+/// A DEBUG trap sees each statement's status when the next one begins. An unexpected status gets a `StatusNote`, unless it
+/// came from a test, as in `[ -e x ] && y`. The script itself is not changed.
 enum StatementWatch {
     /// The DEBUG trap; it prints nothing under `set -x`, and its last argument keeps `$_` as it was.
     private static let trap = #"{ __drill_next "$?" "$LINENO" "$_"; } 3>&2 2>/dev/null || :"#
 
-    /// `__drill_asked STATUS` tells whether the last command only answered "no".
+    /// The trap's bash functions; `__drill_asked STATUS` tells whether the last command was only a test that said "no".
     ///
-    /// A subshell is seen only from the ERR trap, when the status is its own and not that of the statement before. Tracing
-    /// ends before the driver's last line, which is not the runbook's.
+    /// A subshell's status is left to the ERR trap, since the DEBUG trap would see that of the statement before. `set -x` is
+    /// turned off before the driver's last line, which is not part of the runbook.
     private static let functions = #"""
         __drill_asked() { case "$1 $__drill_last" in
         "1 [ "* | "1 [[ "* | "1 (("* | "1 test "* | "1 "*" test -"* | "1 grep "* | "1 pgrep "* | "1 command -v "* |

@@ -1,4 +1,4 @@
-/// The line with which a trap shows a command's exit status among a step's output.
+/// A line such as `[RUNBOOK.md:12: exit status 1]`, which a trap prints into a step's output.
 struct StatusNote {
     /// For `printf`, with the runbook's name, the line and the status.
     static let format = #"[%s:%s: exit status %s]\n"#

@@ -22,7 +22,7 @@ struct StepFailure: Sendable, Equatable {
         return failure
     }
 
-    /// The wall's rules that a step's output points to reliably.
+    /// The isolation rules that a step's output points to reliably.
     ///
     /// An error message that fits one of the other rules may also have a cause in a guest.
     private static let telling: Set<WallRule> = [.network, .names, .environment, .terminal]
@@ -43,8 +43,7 @@ struct StepFailure: Sendable, Equatable {
     ) -> StepFailure? {
         let said = said(result, turn)
         let complaint = BashComplaint.last(in: said, file: step.file)
-        // A failed bash test (`[`) prints nothing: what the block printed before it explains more than an earlier
-        // complaint.
+        // A failed bash test (`[`) prints nothing, so the last line on stdout explains more than an earlier error.
         let complained = PsqlError(in: said)?.message ?? LastWords.of(said)
         let printed = LastWords.of(result.stdout.text)
         let lastSaid =
@@ -102,7 +101,7 @@ struct StepFailure: Sendable, Equatable {
             ).adding(lastWords)
         }
         if let exit = result.notes.exit, exit.line > 0 {
-            // A block that gives up says why and exits with an error. `exit 0` would end the section unnoticed.
+            // A block may give up with a message and a non-zero `exit`. `exit 0` fails too, since it would skip the rest.
             return at(
                 exit.line,
                 exit.status == 0

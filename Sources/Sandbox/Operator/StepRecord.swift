@@ -10,7 +10,7 @@ public struct StepRecord: Sendable, Equatable {
     public var role: Role
     /// The script as it was run; empty for an item without a block.
     public var command: String
-    /// What it printed; for the human, what his terminal showed.
+    /// The step's standard output; for a manual step, what the terminal showed.
     ///
     /// At most 128 KiB are kept, half of them from each end.
     public var stdout: String
@@ -26,13 +26,13 @@ public struct StepRecord: Sendable, Equatable {
     public var failedLine: Int?
     /// Why it failed; nil when it succeeded.
     public var reason: String?
-    /// The parts of that reason, if it has run.
+    /// The parts of ``reason``; nil if the step succeeded or its block was not run.
     var facts: [String]?
     /// The commands that failed without ending the step, each once.
     package var failedCommands: [FailedCommand] = []
     /// Whether the step came to its end and did something: a command exited with 0 or as expected, or a person did it.
     package var succeeded = false
-    /// Whether it was killed because its time was over.
+    /// Whether the step was killed at its deadline.
     package var hasExpired = false
 }
 

@@ -2,7 +2,7 @@ import Boundary
 import Foundation
 import Runbooks
 
-/// Runs the steps of one section in the operator's shell: in the right place, with their values, strictly or as typed.
+/// Runs the steps of one section with their values filled in, in the operator's shell or on a machine.
 struct StepRunner {
     private let section: Section
     private let shell: OperatorShell
@@ -76,7 +76,7 @@ struct StepRunner {
         return messages
     }
 
-    /// Copies into a folder with a fresh name, since an earlier shell may have left links under any other.
+    /// Copies a file into a newly named folder, since an earlier shell may have left links under any known name.
     private func stage(_ path: String) throws {
         let target = URL(filePath: "\(shell.folder)/.files-\(token)/\(path)")
         guard !FileManager.default.fileExists(atPath: target.path) else { return }
@@ -113,7 +113,7 @@ struct StepRunner {
         }
         let changes = step.watch.map { AdaptedScript(block.script, watch: $0).changes } ?? []
         comments += changes.map { "line \(block.firstLine + $0.line) \($0.words)" }
-        // The standard reading runs what the check objects to, but not without a word.
+        // Findings that did not stop this block from running are still shown in the transcript.
         comments += section.findings.filter {
             !$0.isNote && (block.firstLine - 1...block.lastLine).contains($0.line)
         }
@@ -168,7 +168,7 @@ struct StepRunner {
         }
         var record = StepRecord(step, script: transcript(of: step), result, turn: turn, failure: failure)
         if let block = step.block {
-            // The notes have the line of psql itself, so the line of its statement is put in only afterwards.
+            // The notes use the line of the psql command, so change `failedLine` to the SQL statement's only afterwards.
             record.account(for: step, block: block, notes: notes)
             if failure != nil, let line = PsqlError(in: StepFailure.said(result, turn))?.line(in: block) {
                 record.failedLine = line
@@ -195,7 +195,7 @@ struct StepRunner {
             if onTerminal { typed.prelude += "export PAGER=cat SYSTEMD_PAGER=cat; " }
         }
         var own = preparing() + (isStrict ? "" : "set +eEu +o pipefail; trap - ERR; ")
-        // At a terminal nobody minds a process that stays.
+        // Allow leftover processes, as a person's terminal does.
         if !isStrict || adapted?.startsJobs == true { own += "__drill_alone=; " }
         guard !step.logins.isEmpty else {
             let trap = isStrict ? "" : "trap \(StatusNote.command(file: block.file).shellQuoted) ERR; "
@@ -225,7 +225,7 @@ struct StepRunner {
             .map { "export \($0.name)=\($0.text.shellQuoted); " }.joined()
     }
 
-    /// Runs a value's command on the operator's side, strictly, since nothing can be typed without its answer.
+    /// Runs a value's command in the operator's shell, always strictly, since the step cannot run without the value.
     private mutating func lookUp(_ value: PlaceholderValue, for step: Step, block: Block)
         async throws(OperatorError) -> String?
     {

@@ -3,7 +3,7 @@ import Runbooks
 /// The values that are known only in the sandbox: secrets, and what commands print.
 struct StepValues {
     let all: [PlaceholderValue]
-    /// By key; a command's value is looked up once, before the first step that needs it.
+    /// The values so far, by key; a value's command runs once, before the first step that needs it.
     private var known: [String: String] = [:]
 
     init(_ values: [PlaceholderValue], human: SimulatedHuman) {
@@ -22,21 +22,21 @@ struct StepValues {
         set { known[value.key] = newValue }
     }
 
-    /// Whether a shell takes a value as one word and runs nothing of it, whatever quotes are around it.
+    /// Whether a shell reads the text as one word and executes no part of it, whatever quotes are around it.
     static func isPlainWord(_ text: String) -> Bool {
         !text.isEmpty
             && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._:/@+=,%-".contains($0)) }
     }
 
-    /// Whether it is such words with spaces between them, as a time is.
+    /// Whether the text is plain words with spaces between them, such as `2026-01-31 12:00`.
     static func arePlainWords(_ text: String) -> Bool { isPlainWord(text.replacing(" ", with: "")) }
 
-    /// The values that a step names, but for fixed placeholders, which are in its script already.
+    /// The values that a step uses, except fixed placeholders, which are in its script already.
     func needed(by step: Step) -> [PlaceholderValue] {
         all.filter { value in isSpelt(value, in: step) || isRead(value, in: step) }
     }
 
-    /// Whether a value is still to be set into the step's text.
+    /// Whether the step's text still has a placeholder for this value.
     func isSpelt(_ value: PlaceholderValue, in step: Step) -> Bool {
         if case .fixed = value.source { return false }
         let spellings = Replacement(value.spellings.map { ($0, "") }, of: .placeholder)
@@ -50,11 +50,11 @@ struct StepValues {
         }
     }
 
-    /// The script with secrets and looked-up values set in.
+    /// The script with its placeholders replaced by secrets and looked-up values.
     func applied(to script: String) -> String {
         let pairs = all.flatMap { value -> [(old: String, new: String)] in
             if case .fixed = value.source { return [] }
-            // A value that is no plain word is only ever a variable's; its spelling can be left in a comment.
+            // A value that is not plain words is passed only as a variable. Its placeholder may remain in a comment.
             return known[value.key].flatMap { text in
                 Self.arePlainWords(text) ? value.spellings.map { ($0, text) } : nil
             } ?? []

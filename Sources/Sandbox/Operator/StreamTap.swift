@@ -26,7 +26,7 @@ final class StreamTap: Sendable {
         opening = [Self.separator] + nonce.utf8 + [UInt8(ascii: ":")]
     }
 
-    /// Takes in what was read; returns the step's exit status if its mark was in it.
+    /// Adds bytes read from the stream; returns the step's exit status if they complete its mark.
     func append(_ bytes: [UInt8]) -> Int32? {
         state.withLock { state in
             var rest = state.pending.isEmpty ? bytes[...] : (state.pending + bytes)[...]

@@ -9,9 +9,9 @@ import Synchronization
 
 /// A pseudo-terminal that does not echo: what is typed into it never shows in what is read from it.
 ///
-/// It is made on the host, and its far end is handed to the shell as an open descriptor, so that no process has to
-/// serve it inside the operator's namespaces. It is not the controlling terminal of any process: a program that insists
-/// on /dev/tty fails at once instead of waiting for input.
+/// It is made on the host, and its far (slave) end is handed to the shell as an open descriptor, so that no process has to
+/// serve it inside the operator's namespaces. It is not the controlling terminal of any process: a program that insists on
+/// /dev/tty fails at once instead of waiting for input.
 final class Terminal: Sendable {
     /// The far end's path on the host.
     let path: String
@@ -45,7 +45,7 @@ final class Terminal: Sendable {
         silence()
     }
 
-    /// Hands over what programs print, on a queue of its own, until `end()`.
+    /// Calls `hear` with what programs print, on a separate queue, until `end()`.
     func listen(_ hear: @escaping @Sendable ([UInt8]) -> Void) {
         reading.withLock { [near, far, queue] reading in
             let source = DispatchSource.makeReadSource(fileDescriptor: near, queue: queue)
@@ -59,10 +59,10 @@ final class Terminal: Sendable {
         }
     }
 
-    /// Hands over what has been printed already.
+    /// Passes everything that has been printed so far to the listener.
     ///
-    /// A kernel worker passes on a terminal's output (tty_flip_buffer_push), on a busy host some time after the writer
-    /// has ended. The order is kept: once a mark that is printed here has come through, everything before it has, too.
+    /// A kernel worker forwards a terminal's output (tty_flip_buffer_push), on a busy host some time after the writer has
+    /// ended. The order is kept, so this prints a mark and reads until the mark arrives.
     func drain() async {
         guard let hear = reading.withLock({ $0?.hear }) else { return }
         await withCheckedContinuation { drained in

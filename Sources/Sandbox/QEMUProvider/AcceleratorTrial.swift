@@ -101,10 +101,10 @@ extension Accelerator {
             .compactMap(\.self).joined(separator: " / ")
     }
 
-    /// What came of a guest's work.
+    /// The result of booting a test guest under one accelerator.
     enum Trial: Equatable {
         case finished(seconds: Double)
-        /// It was not done before the alarm.
+        /// The guest did not finish within the time limit.
         case unfinished
         /// QEMU could not be run, or ended by itself before the work was done.
         case untried(String)
@@ -115,7 +115,7 @@ extension Accelerator {
 
     /// Boots the kernel without a disk or a network, and has the initrd's shell start programs.
     ///
-    /// Its memory is mapped from a file, as a restored machine's is: under nested KVM that is what can be slow. The kernel
+    /// The guest's memory is mapped from a file, as in a restore, because that can be slow under nested KVM. The kernel
     /// panics when the shell ends, and QEMU ends then. If it hangs, `timeout` ends it, since there is no sandbox to do so.
     private static func trial(of image: String, on architecture: Architecture, under candidate: Accelerator)
         async -> Trial

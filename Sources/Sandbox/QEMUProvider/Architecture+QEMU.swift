@@ -17,7 +17,7 @@ extension Architecture {
         }
     }
 
-    /// The machine model given to QEMU: one with PCI, so that both share the virtio devices below.
+    /// The machine model given to QEMU: one with PCI, so that both architectures use the same virtio devices.
     var machineModel: String {
         switch self {
         case .amd64: "q35"

@@ -60,18 +60,18 @@ struct QEMURuntime: Runtime {
 
     var acceleration: AcceleratorChoice? { choice }
 
-    /// Emulation multiplies a guest's work by about twenty.
+    /// Two cores under emulation, which multiplies a guest's work by about twenty, and otherwise one.
     ///
     /// On two cores, three cases of VaultSeal took 46 s one after another, and 54 s two at a time.
     func busyCores(of plan: LabPlan) -> Double { choice.accelerator == .emulation ? 2 : 1 }
 
-    /// Where the sandbox sees the stages of a source: an overlay names the disk below it by that path.
+    /// The paths of a boot source's stages inside the sandbox; an overlay refers to its backing disk by these paths.
     private static let stageFolders = ["/provisioned", "/checkpoint"]
 
-    /// Where the sandbox keeps memory that is to be frozen: in files, but on no disk.
+    /// A tmpfs in the sandbox for the memory files of guests that will be frozen.
     ///
-    /// The host's kernel would write a running guest's memory to a disk over and over, at hundreds of megabytes a
-    /// second, and hold the guest back meanwhile.
+    /// On a disk, the host's kernel would write a running guest's memory out over and over, at hundreds of megabytes a
+    /// second, and slow the guest down.
     private static let runningMemory = "/run/memory"
 
     func prepare(_ layout: inout NamespaceLayout, for plan: LabPlan, from source: BootSource) {

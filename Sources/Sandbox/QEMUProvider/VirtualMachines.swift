@@ -4,7 +4,7 @@ public import Machines
 public struct VirtualMachines: Provider {
     /// `qemu`.
     public let name = "qemu"
-    /// All of them.
+    /// All capabilities.
     public let capabilities = Set(Capability.allCases)
     /// What a virtual machine cannot represent.
     public let limits = [
@@ -26,7 +26,7 @@ public struct VirtualMachines: Provider {
         }
     }
 
-    /// The healthy lab with its memory, over the provisioned disks, over the image.
+    /// Finds or builds the checkpoint: the healthy lab with its memory, layered on the provisioned disks and the image.
     public func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint {
         let disks = Self.disks(for: builder)
         let runtime = try await QEMURuntime(disks: disks, for: builder)

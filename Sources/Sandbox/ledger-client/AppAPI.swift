@@ -25,7 +25,7 @@ struct AppAPI {
         }
     }
 
-    /// Asks for a list.
+    /// Sends a GET request and decodes the JSON array in the answer.
     func list<Entry: Decodable>(_ path: String, by deadline: Deadline) throws -> [Entry] {
         let response = try http.send("GET", base + path, headers: [authorization], by: deadline)
         guard response.status == 200 else {

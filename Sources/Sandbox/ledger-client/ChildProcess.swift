@@ -8,13 +8,12 @@ import Foundation
 
 /// Runs a program to its end, or kills it with all its children at the deadline.
 struct ChildProcess {
-    /// How it ended.
     struct Ending {
         /// Its exit status; nil when it was killed at the deadline or by a signal.
         var exit: Int32?
-        /// Everything that it said, on both streams.
+        /// The program's standard output and standard error, together.
         var output: String
-        /// The last of it, for a person.
+        /// The exit status and the last lines of output, for an error message.
         var words: String {
             let count = output.contains("Traceback (most recent call last)") ? 1 : 4
             let lines = output.split(whereSeparator: \.isNewline).suffix(count).joined(separator: " | ")
@@ -44,7 +43,7 @@ struct ChildProcess {
             exit: ended && taken == child && status & 0x7f == 0 ? (status >> 8) & 0xff : nil, output: output)
     }
 
-    /// Reads until every process that could write has ended, which is how its end is noticed.
+    /// Reads until every writer has closed the pipe, which shows that the program has ended, or until the deadline.
     private static func drain(_ descriptor: Int32, by deadline: Deadline) -> (String, ended: Bool) {
         var output: [UInt8] = []
         var buffer = [UInt8](repeating: 0, count: 4096)

@@ -18,9 +18,9 @@ struct Deadline {
         return due > now ? Int((due - now + 999_999) / 1_000_000) : 0
     }
 
-    /// Tries once a second until it succeeds or only a second is left; then it throws what the last try threw.
+    /// Calls `attempt` once a second until it succeeds; with only a second left, it throws the last error.
     ///
-    /// A busy server that fails to answer once may still have everything. Vault may also lose its leader at any moment,
+    /// A busy server that fails to answer once may still have all its data. Vault may also lose its leader at any moment,
     /// for 12 to 16 s on a busy host.
     func retrying<Value>(_ attempt: () throws -> Value) throws -> Value {
         while true {

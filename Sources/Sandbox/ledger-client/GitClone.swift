@@ -2,7 +2,6 @@ import Foundation
 
 /// Runs git in a temporary folder that holds a clone and a configuration of its own.
 final class GitClone {
-    /// The clone's folder.
     let clone: String
     /// How the last command ended; nil if it could not be run, or no time was left for it.
     private(set) var last: ChildProcess.Ending?
@@ -62,7 +61,6 @@ final class GitClone {
             ["clone", "--quiet", "--branch", "main"] + depth + [url, clone], in: folder, by: deadline)
     }
 
-    /// Deletes the clone.
     func discardClone() { try? FileManager.default.removeItem(atPath: clone) }
 
     /// Why the last command failed.

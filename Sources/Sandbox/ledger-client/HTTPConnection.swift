@@ -3,7 +3,6 @@ import Foundation
 
 /// One libcurl handle and its connections: HTTP/1.1 over TCP, with TLS that is verified against the lab's CA.
 final class HTTPConnection {
-    /// An answer.
     struct Response {
         var status: Int
         var body: Data
@@ -16,7 +15,7 @@ final class HTTPConnection {
         }
     }
 
-    /// No answer.
+    /// A request that got no answer.
     struct Failure: Error, CustomStringConvertible {
         var description: String
         /// Whether any of the request may have left this host.

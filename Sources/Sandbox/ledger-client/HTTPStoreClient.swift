@@ -15,7 +15,7 @@ final class HTTPStoreClient: StoreClient {
             timeout)
     }
 
-    /// Reads page by page; each page has the full time limit to itself, since a long recovery leaves a thousand files.
+    /// Reads page by page; each page gets the full time limit, since a long recovery leaves a thousand files.
     func readAll(by deadline: Deadline) throws -> [Found] {
         let timeout = deadline.left
         struct Upload: Decodable {

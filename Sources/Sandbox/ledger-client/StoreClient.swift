@@ -1,21 +1,20 @@
 /// What a client learns of one write.
 enum Answer: Equatable {
-    /// The store keeps it.
+    /// The store has confirmed the write.
     case acknowledged
-    /// The store said no, or nothing of the write ever reached it; the words say which.
+    /// The store rejected the write, or no part of it reached the store; the text says which.
     case refused(String)
-    /// Anything else: it may be there or not.
+    /// Any other outcome: the write may or may not be stored.
     case unknown(String)
 }
 
-/// Something that was found in a store.
+/// A record that was read back from a store.
 struct Found {
-    /// What the store calls it.
+    /// The record's name in the store.
     var name: String
-    /// What it holds.
     var content: String
 
-    /// The write's number, or 0 for a name that no client gives.
+    /// The write's number, such as 7 for `ledger-7`; 0 for a name that no client writes.
     func number(after prefix: String) -> Int {
         guard name.hasPrefix(prefix), let number = Int(name.dropFirst(prefix.count)), number > 0,
             name == prefix + String(number)

@@ -39,7 +39,7 @@ struct StoreSession: Sendable {
 
     /// Waits until the next write is due; returns true if the signal comes first.
     ///
-    /// It is due after the store's interval, when the drill asks for it, or as soon as there is a burst if `mayBurst`.
+    /// A write is due after the store's interval, when the drill asks for one, or at once during a burst if `mayBurst`.
     private func ends(by stop: StopSignal, lastSent: Double, mayBurst: Bool) -> Bool {
         let due = Deadline(milliseconds: store.interval)
         repeat {

@@ -104,7 +104,7 @@ final class VaultClient: StoreClient {
         var said: [String] = []
         for node in nodes {
             do {
-                // A node that hangs must not take the time of those after it.
+                // Each node gets only a share of the time, so that one that hangs leaves enough for the others.
                 let share = Deadline(milliseconds: min(5000, deadline.left / (nodes.count + 1)))
                 let leader: Leader? = try get("\(node)/v1/sys/leader", by: share)
                 if let leader, leader.isSelf == true || !leader.isCluster { return node }

@@ -112,7 +112,7 @@ struct BenchRun {
             + "\n\n" + Table.markdown(["the app's answer", "times", "median", "best", "worst"], costs)
     }
 
-    /// The stages of a restore; if machines go through a stage in parallel, the slowest one counts.
+    /// A table of the time that each stage of a restore took; of machines that work in parallel, the slowest counts.
     private var whereItGoes: String {
         let rows = Stages.Stage.allCases.compactMap { stage in stages[stage]?.cells(stage.rawValue) }
         return Table.markdown(["of a restore", "times", "median", "best", "worst"], rows)

@@ -8,7 +8,7 @@ import Report
 struct CaseBench {
     let fixture: DrillFixture
     let cases: [DrillCase]
-    /// Where the measured cases leave their evidence, which counts for nothing.
+    /// Where the measured cases leave their evidence, which the gate never sees.
     let store: EvidenceStore
 
     /// Takes all measurements, one after another, and returns them as Markdown.
@@ -47,7 +47,7 @@ struct CaseBench {
                 "A case of \(name) takes \(hundredths(alone.median / theirs.median)) of the time of one of \(otherName)."
             )
         }
-        // The stages are the provider's and the health check; what the lab itself does in between is the rest.
+        // `stages` covers the provider's work and the health check. The remaining time is the lab's own start-up.
         var waiting = Samples()
         for (index, total) in restored.seconds.enumerated() {
             waiting.note(.seconds(stages.values.reduce(total) { $0 - $1.seconds[index] }))
@@ -82,7 +82,7 @@ struct CaseBench {
         return (restored, stages)
     }
 
-    /// Drills cases side by side; the time of one that does not pass would mean nothing.
+    /// Times the cases side by side; throws if one does not pass, since its time would mean nothing.
     private static func time(_ cases: [DrillCase], on fixture: DrillFixture, in run: CurrentRun) async throws
         -> Duration
     {

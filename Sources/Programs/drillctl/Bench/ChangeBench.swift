@@ -20,7 +20,7 @@ struct ChangeBench {
         if examples.isEmpty { return nil }
     }
 
-    /// Times so many saves of each example, and half as many applies; returns a Markdown table.
+    /// Times `runs` saves of each example, and half as many applies; returns a Markdown table.
     func report(runs: Int) async throws -> String {
         let project = try await ScratchProject(copying: environment.checkout)
         defer { project.remove() }
@@ -28,7 +28,7 @@ struct ChangeBench {
             checkout: project.checkout, profile: project.checkout.profile(named: environment.profile.name),
             provider: environment.provider, say: tell)
         let edits = try examples.map { try Edit($0.edit, in: copy.profile.profileFiles.folder) }
-        // The watch comes first, so that the checkpoint is at hand for every apply.
+        // The watch runs first, so that the checkpoint is already in the cache for every apply.
         let saves = try await timeSaves(of: edits, in: copy, count: runs)
         var rows = zip(examples, saves).map { $1.cells("watch, save to its line: \($0.name)") }
         for (example, edit) in zip(examples, edits) {
@@ -53,7 +53,7 @@ struct ChangeBench {
             defer { group.cancelAll() }
             group.addTask {
                 do {
-                    // A slow change is to be timed, and not to be called unhealthy.
+                    // A long grace period, so that a slow change is timed instead of being reported as unhealthy.
                     try await WatchSession(copy, purpose: "bench", grace: .seconds(120)) { sink.yield($0) }
                         .run()
                 } catch {
@@ -61,12 +61,12 @@ struct ChangeBench {
                 }
             }
             var lines = events.makeAsyncIterator()
-            // The first says that the lab is up.
+            // The first event only says that the lab is up.
             _ = try await lines.next()
             var all: [Samples] = []
             for edit in edits {
                 var samples = Samples()
-                // One more save than is counted may be needed to end with the file as it was.
+                // An odd count gets one more save, which is not timed, so that the file ends up as it was.
                 for number in 0..<count + count % 2 {
                     let began = ContinuousClock.now
                     try edit.save(isApplied: number.isMultiple(of: 2))

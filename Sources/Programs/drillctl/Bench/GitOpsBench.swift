@@ -86,7 +86,7 @@ struct GitOpsBench {
                 }
             }
             var results = events.makeAsyncIterator()
-            // The first is that of the project as it is.
+            // The first result is for the project before any save.
             _ = try await results.next()
             let kinds = [("a good save", true), ("a bad save", false), ("a good save after a bad one", true)]
             var samples = kinds.map { _ in Samples() }

@@ -7,7 +7,7 @@ import Machines
 struct IdleCost {
     /// The processor time of all its processes, divided by the time that passed.
     let cores: Double
-    /// Their proportional set size, in which a page that several share counts once.
+    /// The proportional set size (PSS) of these processes: a page that several of them share counts once.
     let memoryMB: Int
 
     init(of sandbox: Sandbox, over duration: Duration) async throws {
@@ -22,7 +22,7 @@ struct IdleCost {
             .reduce(0) { $0 + (Int($1.1) ?? 0) } / 1024
     }
 
-    /// The processes in the sandbox's network, and all that descend from them, as those of its machines do.
+    /// The processes in the sandbox's network namespace and their descendants, which include the machines' processes.
     private static func processes(of sandbox: Sandbox) -> Set<Int32> {
         func namespace(_ pid: Int32) -> String? {
             try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(pid)/ns/net")

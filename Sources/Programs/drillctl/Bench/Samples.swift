@@ -8,7 +8,6 @@ struct Samples: Sendable {
     var best: Double { seconds.min() ?? 0 }
     var worst: Double { seconds.max() ?? 0 }
 
-    /// The middle one, or the mean of the two in the middle.
     var median: Double { seconds.median ?? 0 }
 
     mutating func note(_ duration: Duration) { seconds.append(duration / .seconds(1)) }

@@ -70,7 +70,7 @@ struct ApplyCommand: AsyncParsableCommand {
     }
 }
 
-/// The option of `apply` and `gate --run` for a loss that is meant.
+/// The option `--may-differ` of `apply` and `gate --run`, which declares an intended loss.
 struct DeclaredLosses: ParsableArguments {
     @Option(
         help: ArgumentHelp(

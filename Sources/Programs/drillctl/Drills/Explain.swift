@@ -54,7 +54,7 @@ struct Explain: ParsableCommand {
     static func text(
         _ drill: DrillDefinition, _ section: Section, _ row: RecoveryMap.Row, human: HumanTable
     ) -> String {
-        // The minutes of an item count once, however many blocks it has. If it occurs on two lines, they count twice.
+        // A manual step's minutes count once, however many blocks it has. The same step on two lines counts twice.
         let items = Dictionary(section.steps.filter { $0.role == .human }.map { ($0.line, $0.item) }) { $1 }
         let minutes = items.values.compactMap { human.entry(for: $0)?.minutes }.reduce(0, +)
         var lines = [

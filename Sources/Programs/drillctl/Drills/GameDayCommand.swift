@@ -46,7 +46,7 @@ struct GameDayCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputChoice
 
     func run() async throws {
-        // Two at once would share their verdicts, and the first may not have left its name yet.
+        // Two game days at once would share their verdicts. A lock is needed, since the first may not be on record yet.
         let store = Verdicts.store
         let name = "gameday-\(SourceDigest.of(content: Data(store.root.path.utf8)).prefix(12))"
         guard try await RunFolders.open().alone(name, { try await hold(in: store) }) != nil else {
@@ -111,12 +111,12 @@ struct GameDayCommand: AsyncParsableCommand {
         for case .failure(let error) in results { tell("\(error)") }
         let wereWell = results.compactMap { try? $0.get() }
         if wereWell.count < results.count { throw ExitStatus.couldNot }
-        // Only now, so that the next start makes up for a missing report or check without drilling anything again.
+        // Mark it as finished only now, so that the next start redoes a failed report or check without drilling again.
         try shelf.finish(ended)
         if wereWell.contains(false) || !changed.isEmpty || ended.problems != nil { throw ExitStatus.no }
     }
 
-    /// The rows of the map, of all profiles or of the one that is asked for.
+    /// Plans the game day from the map's rows: those of `--profile`, or else all.
     private func plan(of checkout: Checkout) throws -> GameDayPlan {
         if let profile { _ = try checkout.folder(ofProfile: profile) }
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows
@@ -149,7 +149,7 @@ struct GameDayCommand: AsyncParsableCommand {
         }
     }
 
-    /// The parts of a game day's binding that have changed; a checkout that cannot be read counts as changed.
+    /// The inputs that have changed since the game day began; a checkout that cannot be read counts as changed.
     private func changed(since binding: GameDayBinding, in checkout: Checkout) async -> [String] {
         do {
             let plan = try plan(of: checkout)

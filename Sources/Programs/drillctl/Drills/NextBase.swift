@@ -4,16 +4,16 @@ import Foundation
 import Machines
 import ManifestRuntime
 
-/// Builds the lab with a change in the background, so that it is in the cache when the next change needs it as its base.
+/// Builds the changed lab in the background, so that it is in the cache when the next change needs it as its base.
 ///
-/// Another process builds it from a copy of the project. So it goes on after the verdict, and while you edit again.
+/// Another process builds it from a copy of the project, so the build continues after the verdict and during new edits.
 actor NextBase {
     private let environment: DrillEnvironment
     private var process: DetachedProcess?
 
     init(of environment: DrillEnvironment) { self.environment = environment }
 
-    /// The build only saves time, so nothing depends on whether it can start.
+    /// Starts the build; a failure to start is ignored, since the build only saves time.
     func start() {
         guard process == nil else { return }
         let options = ["--profile", environment.profile.name, "--provider", environment.provider.name]
@@ -27,7 +27,7 @@ actor NextBase {
         guard (try? await environment.builder(reportingTo: silent).hasCheckpoint()) == false else { return }
         start()
         guard let process else { return }
-        // Wait until it has its copy. Otherwise an edit right after this command would get into the copy.
+        // Wait until the build has copied the project. Otherwise an edit right after this command would get into the copy.
         for await _ in process.lines { break }
         environment.say(
             "process \(process.pid) builds the lab with this change, as the base of your next one")
@@ -40,14 +40,14 @@ actor NextBase {
         await Task { for await _ in process.lines {} }.value
     }
 
-    /// The work of the other process.
+    /// Copies the project and builds its checkpoint; this runs in the background process.
     static func build(_ environment: DrillEnvironment) async throws {
         guard let profile = environment.manifestProfile else { return }
         let copy = try await ScratchProject(copying: environment.checkout)
         defer { copy.remove() }
         // `leave()` waits for this line.
         answer("the project is copied")
-        // The lab that is being judged comes first. A session has a priority of its own on a kernel with autogroups.
+        // Lower the priority, so that the lab being judged goes first. With autogroups, the session has one too.
         setpriority(__priority_which_t(PRIO_PGRP.rawValue), 0, 10)
         try? "10".write(toFile: "/proc/self/autogroup", atomically: false, encoding: .utf8)
         let place = environment.checkout.relativePath(of: profile.folder)

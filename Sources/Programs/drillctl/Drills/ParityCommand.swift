@@ -31,7 +31,7 @@ struct ParityCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputChoice
 
     func run() async throws {
-        // A mistake in the file shows now, and not after the lab was built.
+        // Read the file first, so that a mistake in it shows before the lab is built.
         let facts = try prod.map { try ProdFacts(contentsOf: $0) }
         let environment = try choice.environment()
         let gate = Parity.gate(in: environment, prod: facts)

@@ -5,7 +5,7 @@ import Evidence
 import Foundation
 import ManifestRuntime
 
-/// Holds a given plan of OpenTofu against the rules of the gate `Plan`, without a sandbox.
+/// Checks an OpenTofu plan against the rules of the gate `Plan`, without a sandbox.
 struct PlanCheck: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan-check",

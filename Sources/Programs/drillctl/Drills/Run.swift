@@ -61,7 +61,7 @@ struct Run: AsyncParsableCommand {
 }
 
 extension Runner {
-    /// Drills all until Ctrl-C, and concludes; the machines of a build that fails are kept.
+    /// Runs all chosen cases, prints the verdicts and returns whether they passed; a failed build keeps its machines.
     func passes(stopsEarly: Bool = false) async throws -> Bool {
         let isClean = try await Interrupt.guarding("the run") {
             try await drillAll(stopsEarly: stopsEarly) { try await Supervisor.prepare($0) }
@@ -69,7 +69,7 @@ extension Runner {
         return try hasPassed(expectsAll: !stopsEarly) && isClean
     }
 
-    /// Concludes, and ends the command if no case could begin.
+    /// Prints the verdicts and returns whether all passed; throws `ExitStatus.couldNot` if no case could begin.
     func hasPassed(expectsAll: Bool = true) throws -> Bool {
         let status = try conclude(expectsAll: expectsAll)
         Output.flush()

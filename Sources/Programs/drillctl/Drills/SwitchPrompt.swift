@@ -7,7 +7,7 @@ import Operator
 struct SwitchPrompt: Sendable {
     let system: any SystemUnderTest
 
-    /// All that can be typed in this lab.
+    /// The commands that a person can type in this lab, as text.
     var wishes: String {
         let machines = system.sandbox.plan.machines.map(\.name).joined(separator: ", ")
         // Only a lab that is written in Swift has an off-site box.

@@ -2,7 +2,7 @@ import ArgumentParser
 import DrillKit
 import Foundation
 
-/// Remembers which profile is meant where none is named.
+/// Saves the default profile, for commands that name none.
 struct Use: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Set the default profile.",

@@ -2,7 +2,7 @@ import ArgumentParser
 import Evidence
 import Foundation
 
-/// Prints the head of a trail, which is to be kept elsewhere.
+/// Prints the latest hash of the evidence chain, for the user to store elsewhere.
 struct HeadCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "head", abstract: "Print the evidence chain's latest hash, to store elsewhere.",

@@ -64,7 +64,7 @@ struct History: ParsableCommand {
         return Table.columns([heads] + rows)
     }
 
-    /// Why cases did not pass, a line for each time.
+    /// One line for each time that a case did not pass, with the reason.
     private static func reasons(_ cases: [CaseHistory]) -> String {
         cases.flatMap { one in
             one.misses.map {

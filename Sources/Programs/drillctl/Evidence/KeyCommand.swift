@@ -6,7 +6,6 @@ struct KeyCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "key", abstract: "Make a key that signs evidence.", subcommands: [New.self])
 
-    /// Makes a key pair.
     struct New: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Make a key pair that signs evidence.",

@@ -78,11 +78,11 @@ struct Recheck: ParsableCommand {
         if verdict.result != .passed { throw ExitStatus.no }
     }
 
-    /// What the case's other evidence says about its fault and the losses that are allowed; nil without a journal.
+    /// The fault's time and the allowed losses, from the case's journal and verdict; nil without a journal.
     private struct Known {
         /// When the fault was injected, in seconds since the case's start.
         var injected: Double?
-        /// For each store, the time span of the case whose lost writes are allowed, because its backups lag behind.
+        /// For each store, the seconds of the case in which writes may be lost, because its backups lag behind.
         var concessions: [String: ClosedRange<Double>]
 
         /// Reads the journal and the verdict of a case; throws if one of them exists but cannot be read.

@@ -3,7 +3,7 @@ import Boundary
 import DrillKit
 import Foundation
 
-/// Checks a recorded trace for IP sockets that were opened outside the wall.
+/// Checks a recorded trace for IP sockets that were opened outside every sandbox.
 struct Trace: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Check in a trace that nothing outside a sandbox opened an IP socket.",

@@ -44,7 +44,7 @@ struct TrailReport {
         ]
     }
 
-    /// The same as one JSON object.
+    /// The report as one JSON object.
     func json() throws -> String {
         let cases = trail.cases.map { one in
             Fields.Case(

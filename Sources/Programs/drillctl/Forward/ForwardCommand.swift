@@ -96,7 +96,7 @@ struct ForwardCommand: AsyncParsableCommand {
         }
     }
 
-    /// What a browser must speak to a target; a port that is not the web's own is asked.
+    /// A target's URL scheme, or nil if it is no web server; ports other than 80 and 443 are probed with curl.
     private static func scheme(of target: ForwardTarget, _ way: WayIn) async -> String? {
         if let known = [443: "https", 80: "http"][target.port] { return known }
         for scheme in ["https", "http"] {

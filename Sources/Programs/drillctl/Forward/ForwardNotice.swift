@@ -9,7 +9,7 @@ struct ForwardNotice {
         /// `https` or `http`; nil if it is no web server.
         let scheme: String?
 
-        /// Whether it may be behind an ingress or a certificate, which both go by the name.
+        /// Whether the URL needs the host's name, because an ingress routes by name and a certificate is valid for a name.
         fileprivate var needsName: Bool { scheme != nil && target.host.contains(where: \.isLetter) }
 
         fileprivate var url: String? {
@@ -24,7 +24,7 @@ struct ForwardNotice {
     /// The kubeconfig that was written for this host.
     var kubeconfig: String?
 
-    /// Names the Ingress hosts in place of the node's web ports, and writes a kubeconfig for its API into a folder.
+    /// Replaces the node's ports 80 and 443 with the Ingress hosts, and writes a kubeconfig for the API into `folder`.
     mutating func add(_ cluster: ForwardedCluster, writingTo folder: String) throws {
         var named: [Offer] = []
         for offer in offers {
@@ -61,7 +61,7 @@ struct ForwardNotice {
         let named = offers.filter(\.needsName)
         guard !named.isEmpty else { return nil }
         let loopback = LoopbackListener.address
-        // The lab's own links name its own port. A name that is not mapped may be production's, and must lead nowhere.
+        // Links in the lab's pages use the lab's port. Any other name may be production's, so it must not resolve.
         let rules =
             named.map { "MAP \($0.target) \(loopback):\($0.localPort)" }
             + named.map { "MAP \($0.target.host) \(loopback)" } + ["MAP * ~NOTFOUND", "EXCLUDE \(loopback)"]

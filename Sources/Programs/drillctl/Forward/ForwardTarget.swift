@@ -30,16 +30,16 @@ struct ForwardTarget: Equatable, CustomStringConvertible {
 
     var description: String { "\(host):\(port)" }
 
-    /// The ports of this host to try in turn; one that only root could open is moved up, 443 to 8443.
+    /// The ports of this host to try in turn; a port below 1024 needs root, so 443 becomes 8443.
     var localPorts: ClosedRange<UInt16> {
         if let localPort { return localPort...localPort }
         let first = port < 1024 ? port + 8000 : port
         return first...first + min(99, .max - first)
     }
 
-    /// Its address on a sandbox's segment, given the addresses of the lab's names.
+    /// The target's address in the sandbox's network, looked up in `machines` by name or address.
     ///
-    /// - Throws: ``DrillError`` if it is no machine of that lab.
+    /// - Throws: ``DrillError`` if the target is not a machine of the lab.
     func address(among machines: [String: String]) throws -> String {
         guard let found = machines.first(where: { $0.key.lowercased() == host || $0.value == host }) else {
             throw DrillError(

@@ -8,7 +8,7 @@ import Machines
 import ManifestRuntime
 import Runbooks
 
-/// What `gate --run` has `apply`, `mutate` and `run` do, in their order.
+/// The steps that `gate --run` takes, in order: the work of `apply`, `mutate` and `run`.
 struct GateRun {
     private struct Step {
         /// The rows of the forecast: what is run, and how many seconds that may take.
@@ -17,13 +17,13 @@ struct GateRun {
         let passes: () async throws -> Bool
     }
 
-    /// How long a case is taken to last on containers if it has never run.
+    /// The estimate for a case on containers that has never run.
     private static let usualSeconds = 60.0
 
     private var steps: [Step] = []
     private var rehearsals: [Rehearsal] = []
 
-    /// Finds everything that is needed, so that a mistake shows before a lab starts; ``close()`` must follow.
+    /// Plans all steps, so that a mistake shows before a lab starts; the caller must call ``close()`` afterwards.
     init(of shortfall: Shortfall, mayDiffer: [String]) async throws {
         do {
             for (profile, items) in Dictionary(grouping: shortfall.items, by: \.profile).sorted(by: {
@@ -36,7 +36,7 @@ struct GateRun {
                         "the gate reads its configuration from \(shortfall.project), but drills would run from \(usual.checkout.path)",
                         next: "leave DRILL_ROOT out")
                 }
-                // It comes first, since it needs only the base's lab.
+                // `Apply` comes first, since it needs only the base's lab.
                 let applied = items.filter { $0.kind == .apply }
                 if !applied.isEmpty {
                     try await addApply(
@@ -69,7 +69,7 @@ struct GateRun {
         return "this will run, for about \(Int((total / 60).rounded(.up))) min\(more):\n\(table)\n"
     }
 
-    /// Runs the steps until one does not pass; if the change must be applied, it runs only that.
+    /// Runs the steps until one does not pass; if there are `Apply` steps, it runs only those.
     func passes() async throws -> Bool {
         for step in steps.contains(where: \.isApply) ? steps.filter(\.isApply) : steps {
             let passed = try await step.passes()
@@ -92,7 +92,7 @@ struct GateRun {
     {
         var rehearsal = try Rehearsal(in: usual, since: base, mayDiffer: mayDiffer)
         rehearsals.append(rehearsal)
-        // A limit that only a running unit shows is known from the verdict of an earlier try.
+        // Lower memory limits need VMs. `needsLimits` means that an earlier verdict found such a limit on a running unit.
         if !rehearsal.change.filesWithLowerMemoryLimits.isEmpty || items[0].needsLimits {
             rehearsal = try Rehearsal(
                 in: DrillEnvironment(profile: items[0].profile, provider: "qemu"), since: base,
@@ -127,7 +127,7 @@ struct GateRun {
         _ = try? await builder.checkpoint()
     }
 
-    /// Adds the controls, and after them their drills, whose evidence then vouches for theirs.
+    /// Adds the controls and then their drills, so that the drills' evidence vouches for the controls' evidence.
     ///
     /// A control mostly waits for a lab that does not recover, so all other drills and the fidelity gates run beside it.
     private mutating func add(_ items: [Shortfall.Item], in environment: DrillEnvironment) async throws {
@@ -216,7 +216,7 @@ struct GateRun {
         return [("build \(lab)\(place(environment))", last?.seconds)]
     }
 
-    /// Names profile and provider, where they are not the obvious ones.
+    /// A row's suffix, such as `, profile lab, on VMs`; empty for a project's only profile on containers.
     private static func place(_ environment: DrillEnvironment) -> String {
         (environment.checkout.profileNames.count > 1 ? ", profile \(environment.profile.name)" : "")
             + (environment.provider.capabilities.contains(.ownKernel) ? ", on VMs" : "")

@@ -50,7 +50,7 @@ struct OperatorsGate: AsyncParsableCommand {
         try gate.preparePush(isAccepted: true)
     }
 
-    /// Follows `--approve` and `--run`, and then decides.
+    /// Carries out `--approve` and `--run`, and then lets the gate decide.
     private func addEvidenceAndDecide() async throws {
         let key = try SigningKey.standard()
         if let approve {

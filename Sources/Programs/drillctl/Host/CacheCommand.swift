@@ -9,7 +9,6 @@ struct CacheCommand: AsyncParsableCommand {
         commandName: "cache", abstract: "List, shrink and check the cache on this host.",
         subcommands: [ListEntries.self, Prune.self, Verify.self])
 
-    /// Lists the entries.
     struct ListEntries: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -76,7 +75,7 @@ struct CacheCommand: AsyncParsableCommand {
         }
     }
 
-    /// Checks whether entries are still what was built.
+    /// Checks that no entry has changed since it was built.
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Check the cache for damaged entries.",

@@ -56,7 +56,7 @@ struct Doctor: AsyncParsableCommand {
         return table + "\n\n\(count) missing; fix with: \(remedies(of: report).joined(separator: "; then "))"
     }
 
-    /// An installed program has neither the Makefile nor the scripts at hand.
+    /// The commands that fix the host; an installed program has no Makefile, so it suggests `drillctl setup` instead.
     private static func remedies(of report: HostReport) -> [String] {
         guard Installation.share != nil else { return report.remedies }
         let own = report.remedies.filter { $0 != "make setup" && !$0.hasPrefix("Scripts/setup") }

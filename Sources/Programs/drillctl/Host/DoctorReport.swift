@@ -3,7 +3,7 @@ import Evidence
 import Foundation
 import Machines
 
-/// One text that says how far each stage got on this host, for somebody who is to fix a failure from afar.
+/// A report of how far each stage got on this host, for somebody who debugs a failure without access to the host.
 struct DoctorReport {
     /// The table of the host's checks.
     let checks: String

@@ -34,7 +34,7 @@ struct Setup: ParsableCommand {
                 "--provider=\(provider.name)",
             ] + (profile.map { ["--manifest=\($0.folder)/\(ProfileManifest.fileName)"] } ?? [])
             + (check ? ["--check"] : [])
-        // The script keeps the terminal, at which sudo may ask for a password, and the user's proxies.
+        // With `execvp`, the script keeps the terminal, where sudo may ask for a password, and the user's proxy variables.
         withArgumentVector(command) { _ = execvp(command[0], $0) }
         throw DrillError("bash could not be started", lastSeen: String(cString: strerror(errno)))
     }

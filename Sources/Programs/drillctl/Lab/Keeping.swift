@@ -8,13 +8,13 @@ import ManifestRuntime
 /// A request to resume a failed build, with the name of the provider that is wanted.
 typealias ResumeRequest = LabRequest<String, SupervisorReport>
 
-/// A supervisor's work after a bring-up has failed: it keeps the machines, and goes on with them when `up` asks.
+/// Keeps the machines of a failed bring-up in the supervisor, and resumes the build when `drillctl up` asks.
 struct Keeping {
     private let lab: FailedBuild
     private let environment: DrillEnvironment
     private var sandbox: Sandbox { lab.sandbox }
 
-    /// For how long after the last attempt the machines are kept: a person's working day.
+    /// How long the machines are kept after the last attempt: a person's working day.
     private static let hours = 12
 
     /// Whether the machines of a failed bring-up are kept; nobody is there to look at them in CI.
@@ -22,7 +22,7 @@ struct Keeping {
         environment.manifestProfile != nil && !environment.settings.isCI
     }
 
-    /// Opens the machines to visitors, and shows them as held.
+    /// Lets `drillctl ssh` and `shell` enter the machines, and makes `drillctl list` show them as held.
     init(_ lab: FailedBuild, of environment: DrillEnvironment) throws {
         self.lab = lab
         self.environment = environment
@@ -55,7 +55,7 @@ struct Keeping {
     /// Answers each `drillctl up`, until the lab is released or ended, or its time is over.
     func serve() async {
         while let request = await nextRequest() {
-            // The attempt ends with whoever asked for it, as by Ctrl-C; the machines stay.
+            // The attempt stops when the command that asked for it ends, for example by Ctrl-C. The machines stay.
             await withTaskGroup { group in
                 group.addTask { request.answer(await attempt(for: request)) }
                 group.addTask { await request.asker.waitUntilEnded() }
@@ -83,7 +83,7 @@ struct Keeping {
             }
             let builder = try await edited.builder()
             if let part = await lab.difference(from: builder) { return .outdated(part) }
-            // Held meanwhile, so that nobody prunes it.
+            // Hold the image during the attempt, so that nobody prunes it from the cache.
             let image = try await ContainerImage(for: builder)
             defer { withExtendedLifetime(image) {} }
             if let offers = image.offers { try await lab.deliverOffers(from: offers, for: builder) }

@@ -4,7 +4,7 @@ import Evidence
 import Machines
 import Watch
 
-/// Puts the lab that `up` or `watch` started back to its checkpoint.
+/// Resets the lab that `up` or `watch` started to its checkpoint.
 struct Restore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Reset the running lab to its checkpoint.",
@@ -64,7 +64,7 @@ struct Restore: AsyncParsableCommand {
     }
 
     private func restoreWatched(_ old: SandboxRoll.Entry) async throws {
-        // Emulated machines take minutes.
+        // The timeout is long, because emulated machines take minutes to restore.
         let reply = try await RestoreRequest.send(old.id, to: old, within: .seconds(1800))
         print("\(old.id) is restored as \(reply.id): healthy \(reply.seconds.asTime) after the checkpoint")
         print(reply.consequence)

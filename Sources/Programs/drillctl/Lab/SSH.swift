@@ -3,7 +3,7 @@ import DrillKit
 import Foundation
 import Machines
 
-/// Runs `ssh` to a machine, from the operator's place in the sandbox.
+/// Runs `ssh` to a machine, from the operator's environment in the sandbox.
 struct SSH: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "ssh",

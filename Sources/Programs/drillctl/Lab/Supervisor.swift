@@ -5,7 +5,7 @@ import Machines
 
 /// What a supervisor reports to the process that started it, as lines of JSON on its standard output.
 enum SupervisorReport: Codable, Sendable {
-    /// What it is doing now.
+    /// A progress message for the user.
     case says(String)
     /// A detail of a build, which is only for the log.
     case logs(String)
@@ -17,13 +17,13 @@ enum SupervisorReport: Codable, Sendable {
     case built
     /// The lab did not come up, and its machines are kept: the lines that say why, and what can be done now.
     case kept([String])
-    /// Kept machines cannot go on, because this part of the profile has changed.
+    /// The build cannot resume on the kept machines, because this part of the profile has changed.
     case outdated(String)
 }
 
 /// A bring-up has failed, and its machines are kept.
 struct BringUpFailure: Error, CustomStringConvertible {
-    /// Why, and what can be done now.
+    /// The reason for the failure, and what the user can do now.
     let lines: [String]
 
     var description: String { lines.joined(separator: "\n") }
@@ -49,12 +49,12 @@ struct LabUp: Codable, Sendable {
 
 /// Starts and ends the process that owns the sandbox of `drillctl up`, or of a build that is kept if it fails.
 enum Supervisor {
-    /// What to say after a teardown: what this process has left, or how to see what another one has.
+    /// The message after a teardown: what remains of this process's sandboxes, or else a hint to run `drillctl list`.
     static var leftovers: String {
         OpenSandboxes.leftovers ?? "'drillctl list' shows whether a sandbox remains"
     }
 
-    /// The name of this project's own lock or log in the folder of sandboxes, which all projects share.
+    /// Appends a digest of this project to the name of a lock or log, because all projects share the sandboxes' folder.
     private static func own(_ name: String) -> String {
         var key = CacheKey()
         key.add("project", string: SandboxRoll.currentProject ?? "")
@@ -63,9 +63,9 @@ enum Supervisor {
 
     /// Runs `body`, which brings a lab up, unless another command of this project is doing so.
     ///
-    /// A lab that waits for its checkpoint or for a slot is on no list yet, so each command would start its own.
+    /// A lab that waits for its checkpoint or for a slot is not listed yet, so without a lock each command would start one.
     ///
-    /// - Throws: ``DrillError`` if another command is.
+    /// - Throws: ``DrillError`` if another command is bringing a lab up.
     static func alone(in runs: RunFolders, _ body: () async throws -> Void) async throws {
         guard try await runs.alone(own("up"), body) != nil else {
             throw DrillError(
@@ -74,9 +74,9 @@ enum Supervisor {
         }
     }
 
-    /// As `DrillEnvironment.prepare()`, but a supervisor builds, so that the machines outlive this command if that fails.
+    /// Like `DrillEnvironment.prepare()`, but a supervisor builds, so a failed build's machines outlive this command.
     ///
-    /// - Throws: ``BringUpFailure`` if they are kept.
+    /// - Throws: ``BringUpFailure`` if the build failed and its machines are kept.
     static func prepare(_ environment: DrillEnvironment) async throws -> DrillFixture {
         guard Keeping.isWanted(for: environment) else { return try await environment.prepare() }
         let build = BuildKeeper.Elsewhere { builder in
@@ -88,7 +88,7 @@ enum Supervisor {
             if case .failed(let why) = report { throw DrillError(why) }
         }
         let fixture = try await BuildKeeper.$elsewhere.withValue(build) { try await environment.prepare() }
-        // An edit that was taken back finds its checkpoint in the cache.
+        // After an edit is undone, the checkpoint is in the cache and no build runs, so end the kept lab here too.
         try await endKeptLab(of: environment)
         return fixture
     }
@@ -113,7 +113,7 @@ enum Supervisor {
         }
     }
 
-    /// Starts a supervisor, and returns the report that follows its messages.
+    /// Starts a supervisor, passes its progress to `say` and `detail`, and returns its first other report.
     private static func run(
         _ options: [String], for environment: DrillEnvironment, log: String,
         say: @escaping @Sendable (String) -> Void, detail: @escaping @Sendable (String) -> Void = { _ in }
@@ -122,7 +122,7 @@ enum Supervisor {
             ["supervise", "--profile", environment.profile.name, "--provider", environment.provider.name]
                 + options,
             log: log)
-        // A separate task, which still sees the supervisor end if this one is cancelled.
+        // Wait in a separate task, which still sees the supervisor end if the calling task is cancelled.
         let waiting = Task { try await outcome(of: process, log: log, say: say, detail: detail) }
         return try await withTaskCancellationHandler {
             try await waiting.value

@@ -40,7 +40,7 @@ struct Up: AsyncParsableCommand {
         Self.introduce(lab, safe: "\(runs.folder(of: lab.id))/safe")
     }
 
-    /// Goes on with the profile's kept machines; false if there are none, or none that can.
+    /// Resumes the build on the profile's kept machines; returns false if there are none, or if they are outdated.
     private func resume(in roll: SandboxRoll, _ environment: DrillEnvironment) async throws -> Bool {
         guard let kept = roll.keptLab(of: environment.profile) else { return false }
         tell("resuming with the machines of \(kept.id)")

@@ -24,7 +24,7 @@ struct WatchCommand: AsyncParsableCommand {
               $ drillctl watch --profile cluster
             """)
 
-    /// Time for a pod to be replaced, and yet an answer while the edit is in mind.
+    /// In seconds: long enough to replace a pod, and short enough that the user still remembers the edit.
     static let usualGrace = 5
 
     @OptionGroup var choice: ProfileChoice
@@ -56,7 +56,7 @@ struct WatchCommand: AsyncParsableCommand {
         }
     }
 
-    /// Another process's sandbox cannot be taken over, and ending it would lose what was done there by hand.
+    /// Throws if a lab is up: `watch` cannot take over its sandbox, and ending it would lose changes made by hand.
     private static func checkNoLabIsUp(in runs: RunFolders) throws {
         guard let lab = SandboxRoll(runs: runs).labs.first else { return }
         throw DrillError(

@@ -127,7 +127,7 @@ struct Init: AsyncParsableCommand {
                     try await project.describeApplications(on: base ?? BuiltInBase.oneNode, say: tell)
                 })
             guard earlier != name else { return "watch" }
-            // The first name is the default, and a further profile must not change that.
+            // By default the first profile by name is used. Adding a profile must not change which one that is.
             try Checkout().remember(profile: earlier)
             return "watch --profile \(name)"
         }

@@ -61,7 +61,7 @@ struct Validate: AsyncParsableCommand {
             problems += GateConfiguration.problem(in: checkout.path).map { [$0] } ?? []
             gaps += GateConfiguration.omissions(in: checkout.path).map { "note: \($0)" }
         }
-        // A file that cannot be read stops several checks with the same words.
+        // An unreadable file makes several checks report the same line, so duplicates are removed.
         let lines = problems.flatMap { $0.replacing(checkout.path + "/", with: "").split(separator: "\n") }
         let distinct = lines.enumerated().filter { lines.firstIndex(of: $1) == $0 }.map {
             String($1).withoutControls

@@ -29,7 +29,7 @@ struct MapCommand: ParsableCommand {
             today: Day(Date()))
     }
 
-    /// A text in which the paths of files in the checkout are relative to it.
+    /// Makes the checkout's paths in a text relative: `/home/me/lab/README.md` becomes `README.md`.
     private static func short(_ text: String) throws -> String {
         text.replacing(try Checkout().path + "/", with: "")
     }
@@ -85,7 +85,7 @@ struct MapCommand: ParsableCommand {
             if !problems.isEmpty { throw ExitStatus.no }
         }
 
-        /// The rows whose loss budget production's backups cannot keep.
+        /// A warning for each row whose loss budget is shorter than the time between production's backups.
         private func warnings(about map: RecoveryMap) throws -> [String] {
             let checkout = try Checkout()
             return try checkout.profileNames.flatMap { name -> [String] in

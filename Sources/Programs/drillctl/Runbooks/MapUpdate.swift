@@ -57,8 +57,8 @@ struct MapUpdate: ParsableCommand {
 
     /// The time that decides whether an outcome is newer than the map's verdict.
     ///
-    /// It is the end of the last case. But a verdict in the map that is not here came from another host, and a case that
-    /// failed there may not have run since: then a pass must be newer in each of its cases.
+    /// This is usually the end of the last case. If the map's verdict came from another host, a case that failed there may
+    /// not have run since. So a pass then counts from the end of its first case.
     private static func moment(
         of outcome: DrillOutcome, against row: RecoveryMap.Row, in verdicts: [Verdict]
     ) -> Timestamp {
@@ -71,9 +71,9 @@ struct MapUpdate: ParsableCommand {
     /// A time as the map has it, to the minute.
     private static func minute(_ time: Timestamp) -> String { "\(time.description.prefix(16))Z" }
 
-    /// The verdicts that have ended behind a whole wall, and whose evidence verifies; none if there is no evidence yet.
+    /// The finished verdicts that had full isolation and whose evidence verifies; none if there is no evidence yet.
     ///
-    /// - Throws: `DrillError` if the chain itself is damaged: a newer failure could be missing, and an older pass count.
+    /// - Throws: `DrillError` if the chain itself is damaged, since an older pass could then hide a newer failure.
     private static func proven(in root: URL) throws -> [Verdict] {
         let trail: EvidenceTrail
         do {
@@ -92,7 +92,7 @@ struct MapUpdate: ParsableCommand {
                 "evidence of \(wrong) of \(trail.cases.count) cases does not verify and is left out: drillctl verify"
             )
         }
-        // A case without an end in the chain has a verdict that is cut off; one that Ctrl-C ended has an end as well.
+        // Leave out cases that have no end in the chain (`isCutOff`). A case that Ctrl-C stopped does have an end.
         return trail.cases.filter { $0.entry.shelf == .verdicts && $0.problems.isEmpty }.map(\.verdict)
             .filter { $0.sandbox.wallLowered != true && !$0.isCutOff }
     }

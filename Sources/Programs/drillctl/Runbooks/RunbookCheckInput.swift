@@ -13,7 +13,7 @@ struct RunbookCheckInput {
     /// The profile's rows of the map; nil if there is no map.
     let rows: [RecoveryMap.Row]?
     let profile: CheckedProfile
-    /// What the author wants to know, as the kind of file tells.
+    /// Which sections must be drillable; it depends on the kind of file that the user named.
     let question: CheckAnswer.Question
 
     /// Judges every section.

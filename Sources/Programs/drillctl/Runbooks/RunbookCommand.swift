@@ -77,7 +77,7 @@ struct RunbookCommand: ParsableCommand {
             if !answer.isYes { throw ExitStatus.no }
         }
 
-        /// The runbook may be anybody's, so control characters, which a terminal would obey, are replaced by spaces.
+        /// Prints text with control characters replaced by spaces, since the runbook is untrusted and a terminal obeys them.
         private func show(_ text: String) {
             let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
             print(lines.map { String($0).withoutControls }.joined(separator: "\n"), terminator: "")

@@ -15,7 +15,7 @@ struct ProfileChoice: ParsableArguments {
             valueName: "name"))
     var provider: String?
 
-    /// The variables, with these options over them.
+    /// The settings from the environment variables, overridden by these options.
     var settings: Settings { .current.with(profile: profile, provider: provider) }
 
     /// The chosen profile on the chosen provider.

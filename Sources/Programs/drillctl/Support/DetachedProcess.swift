@@ -6,9 +6,9 @@ import Foundation
 /// It is not started with swift-subprocess, which ends its processes together with their caller. That is right
 /// everywhere but here.
 struct DetachedProcess {
-    /// Its pid, which is also its session's.
+    /// The process's pid, which is also its session id.
     let pid: Int32
-    /// What it writes to its standard output; at end of file, it has closed it or ended.
+    /// The process's standard output; end of file means that the process has closed it or has ended.
     let output: FileHandle
 
     /// Starts `drillctl ARGUMENTS` with no standard input and its standard error in a log of its own.

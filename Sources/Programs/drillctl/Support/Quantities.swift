@@ -15,7 +15,7 @@ struct ByteSize: ExpressibleByArgument {
         self.bytes = bytes
     }
 
-    /// A size as people read it.
+    /// A size as text, such as `1.5 GiB` or `300 MiB`.
     static func text(_ bytes: Int64) -> String {
         let gibibytes = Double(bytes) / Double(1 << 30)
         return gibibytes >= 1 ? "\(tenths(gibibytes)) GiB" : "\(bytes >> 20) MiB"
@@ -36,7 +36,7 @@ struct Age: ExpressibleByArgument {
     }
 }
 
-/// A number with one decimal, as people read it.
+/// A number as text with one decimal: 2.46 becomes `2.5`.
 func tenths(_ number: Double) -> String {
     let rounded = Int((number * 10).rounded())
     return "\(rounded / 10).\(rounded % 10)"

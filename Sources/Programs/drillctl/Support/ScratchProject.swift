@@ -24,7 +24,7 @@ struct ScratchProject {
             if project.kind == .installation {
                 try files.copyItem(atPath: project.path, toPath: copy)
             } else {
-                // Unlike a sandbox's copy, it keeps encrypted files as they are, and so has the same checkpoint.
+                // Unlike a sandbox's copy, this one keeps encrypted files unchanged, so it has the original's checkpoint.
                 for path in try WorkingTree(of: project.path).paths {
                     let place = URL(filePath: "\(copy)/\(path)")
                     try files.createDirectory(
@@ -32,7 +32,7 @@ struct ScratchProject {
                     try files.copyItem(atPath: "\(project.path)/\(path)", toPath: place.path)
                 }
             }
-            // The clean environment keeps the user's hooks, templates and signing out of it.
+            // The clean environment keeps the user's git hooks, templates and signing settings out of this commit.
             let commit = """
                 cd "$0" && git init --quiet && git add --all --force &&
                 git -c user.name=drillctl -c user.email=drillctl@sandbox.invalid commit --quiet --message Base
@@ -49,7 +49,7 @@ struct ScratchProject {
         checkout = Checkout(path: copy)
     }
 
-    /// Gives the copy the clones that are beside the original, and some of its files that git ignores.
+    /// Links the clones that lie beside the original next to the copy, and copies the git-ignored files `ignored` into it.
     func link(_ clones: [ProfileFiles.Clone], and ignored: [String], of original: Checkout) throws {
         let files = FileManager.default
         for clone in clones where clone.seed.from == "../\(clone.seed.name)" {
@@ -64,12 +64,12 @@ struct ScratchProject {
         }
     }
 
-    /// Runs a program for this copy, whose evidence stays beside it.
+    /// Runs a program with this copy as its project; the evidence goes into the copy's temporary folder.
     ///
-    /// - Throws: ``DrillError`` with its last line if it fails.
+    /// - Throws: ``DrillError`` with the program's last lines if it fails.
     func run(_ program: String, _ arguments: String...) async throws {
         var options = PlatformOptions()
-        // Ctrl-C reaches it once, through this process, and it gets the time to end its sandbox.
+        // In its own session, the program gets Ctrl-C only once, through this process, and has time to end its sandbox.
         options.createSession = true
         options.teardownSequence = [.gracefulShutDown(allowedDurationToNextStep: .seconds(60))]
         let ended = try await Subprocess.run(

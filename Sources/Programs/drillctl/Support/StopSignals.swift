@@ -34,15 +34,15 @@ final class StopSignals: Sendable {
         for listener in present { listener(number) }
     }
 
-    /// A shell stops its script only if the program has died of the signal, so an exit status would not do.
+    /// Ends the process by the signal itself, because a shell does not stop its script for a mere exit status.
     static func end(by number: Int32) -> Never {
         signal(number, SIG_DFL)
-        // The threads of Dispatch block signals.
+        // Dispatch threads block signals, so unblock them before `raise`.
         var none = sigset_t()
         sigemptyset(&none)
         pthread_sigmask(SIG_SETMASK, &none, nil)
         raise(number)
-        // The first process of a container does not die of a signal.
+        // Reached only by PID 1 of a container, which the signal does not kill.
         _exit(128 + number)
     }
 

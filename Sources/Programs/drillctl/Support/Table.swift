@@ -10,7 +10,7 @@ enum Table {
         }.joined(separator: "\n")
     }
 
-    /// The same as a Markdown table.
+    /// Formats headings and rows as a Markdown table.
     static func markdown(_ heads: [String], _ rows: [[String]]) -> String {
         let line = { (cells: [String]) in "| " + cells.joined(separator: " | ") + " |" }
         return ([line(heads), line(heads.map { _ in "---" })] + rows.map(line)).joined(separator: "\n")

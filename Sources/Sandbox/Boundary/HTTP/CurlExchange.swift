@@ -13,7 +13,7 @@ final class CurlExchange {
 
     private(set) var body: [UInt8] = []
     private(set) var headers: [String: String] = [:]
-    /// The address family of a socket that the wall refused.
+    /// The address family of a socket that `openSocket` refused.
     private(set) var refusedFamily: Int32?
     private let cancelled: CancelFlag
 
@@ -23,7 +23,7 @@ final class CurlExchange {
         pointer.map { Unmanaged<CurlExchange>.fromOpaque($0).takeUnretainedValue() }
     }
 
-    /// The wall: only a Unix socket is ever opened.
+    /// Opens only Unix sockets, so that no request can leave the host.
     static let openSocket: curl_opensocket_callback = { context, _, address in
         guard let address else { return -1 }
         guard address.pointee.family == AF_UNIX else {

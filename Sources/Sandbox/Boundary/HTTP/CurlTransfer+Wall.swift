@@ -1,6 +1,6 @@
 import CCurl
 
-/// What keeps a transfer inside the wall, all in one place.
+/// All libcurl options that isolate a transfer, in one place.
 extension CurlTransfer {
     /// Sets everything that keeps the transfer on the Unix socket; false when libcurl refused any of it.
     func confine(_ exchange: CurlExchange) -> Bool {

@@ -29,7 +29,7 @@ final class CurlTransfer: @unchecked Sendable {
     let authority: [UInt8]?
     let wall: Wall
 
-    /// Only the proof of the wall and the hostile suite make one without a socket, to see it refused.
+    /// Makes a transfer; `socket` is nil only in the isolation proof and the hostile suite, which expect a refusal.
     init(socket: String?, authority: [UInt8]?, wall: Wall = .whole) {
         _ = Self.initialised
         handle = curl_easy_init()

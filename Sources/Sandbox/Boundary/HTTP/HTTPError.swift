@@ -14,7 +14,7 @@ public struct HTTPError: Error, Sendable, CustomStringConvertible {
         ///
         /// A refusing port behind a forward gives this or `refused`, depending on which end is quicker.
         case dropped
-        /// The wall refused it, by its `rule`.
+        /// An isolation rule refused the request; `rule` says which.
         case walled
         /// Anything else: an answer that is not HTTP or is too large, or a request that makes no sense.
         case malformed
@@ -30,10 +30,10 @@ public struct HTTPError: Error, Sendable, CustomStringConvertible {
     public var detail: String
     /// Wall-clock seconds until it failed.
     public var seconds: Double
-    /// The rule of the wall that refused it; nil for every kind but `walled`.
+    /// The isolation rule that refused the request; nil for every kind but `walled`.
     public var rule: WallRule?
 
-    /// What, where, after how long and why.
+    /// The request, its socket, the kind of failure, the time it took and the reason, in one line.
     public var description: String {
         "\(request) over \(socket) \(kind.rawValue) after \(Duration.seconds(seconds).inWords): \(detail)"
             + (rule.map { "; \($0.explanation)" } ?? "")

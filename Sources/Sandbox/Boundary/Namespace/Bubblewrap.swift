@@ -25,7 +25,7 @@ enum Bubblewrap {
             + layout.mounts.flatMap(\.arguments) + ["--remount-ro", "/", "--"]
     }
 
-    /// The arguments of the operator's root, up to his command; it runs inside the sandbox's network.
+    /// The arguments of the operator's root file system, up to the command, which runs inside the sandbox's network.
     static func operatorRoot(_ root: OperatorRoot, etc: MadeEtc, wall: Wall) -> [String] {
         let home = Mount(source: root.home, target: "/home/operator", writable: true)
         var variables = ["HOME": home.target, "USER": "operator", "LOGNAME": "operator"]

@@ -19,7 +19,7 @@ public enum CleanEnvironment {
         "HOME": "/root", "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
     ])
 
-    /// The base with `extra` on top; `extra` wins.
+    /// The variables of ``base``, extended and overridden by `extra`.
     public static func values(_ extra: [String: String] = [:]) -> [String: String] {
         base.merging(extra) { $1 }
     }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Why a run of `ansible-playbook` failed, which its last line does not say: that is some host's line of the recap.
+/// Finds why `ansible-playbook` failed; the last line of its output is only a host's line of the recap.
 package enum FailedTask {
     /// The last task that failed, with its host and its message; nil unless the output ends with a recap after one.
     package static func of(_ output: String) -> String? {
@@ -18,7 +18,7 @@ package enum FailedTask {
         return "the task \"\(task ?? "")\" failed on \(host)\(message.isEmpty ? "" : ": \(message)")"
     }
 
-    /// What a result in one line of JSON gives as its cause; a command's own error says more than Ansible's `msg`.
+    /// The cause in a task's one-line JSON result; a command's `stderr` is preferred, since it says more than `msg`.
     private static func message(in line: Substring) -> String {
         guard let start = line.firstRange(of: "=> {"),
             let result = try? JSONSerialization.jsonObject(

@@ -12,10 +12,10 @@ import Synchronization
     import SystemPackage
 #endif
 
-/// Runs programs with a made environment, a deadline and bounded output.
+/// Runs programs with a clean environment, a deadline and bounded output.
 ///
-/// Everything it starts leads its own process group, and that whole group is killed at the deadline or when
-/// the calling task is cancelled.
+/// Each program leads its own process group. The whole group is killed at the deadline, or when the calling task is
+/// cancelled.
 public enum HostCommand {
     /// Runs a program of the host (image building, cache upkeep) to its end.
     ///
@@ -36,7 +36,7 @@ public enum HostCommand {
             outputLimit: outputLimit)
     }
 
-    /// The same for a command that may first enter a namespace: errors quote `title`, the part that the caller knows.
+    /// Runs a command that may begin by entering a namespace; errors quote `title`, the command without that prefix.
     static func run(
         _ command: [String], title: [String], environment: [String: String], input: [UInt8]?,
         deadline: Duration, outputLimit: Int, wall: Wall = .whole
@@ -81,10 +81,10 @@ public enum HostCommand {
         return result
     }
 
-    /// How to start a command with the made environment, in a session of its own.
+    /// How to start a command with a clean environment, in a session of its own.
     ///
-    /// The command leads its process group and has no terminal. So nothing that it starts can write to the screen of
-    /// the person who runs the harness, or type into that person's shell (ioctl_tty(2), TIOCSTI).
+    /// The command leads its process group and has no terminal. So nothing that it starts can write to the screen of the
+    /// person who runs the harness, or type into that person's shell (ioctl_tty(2), TIOCSTI).
     static func configuration(
         _ command: [String], _ environment: [String: String], grace: Duration = .seconds(5),
         wall: Wall = .whole

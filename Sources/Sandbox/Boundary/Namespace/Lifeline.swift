@@ -10,7 +10,7 @@ import Subprocess
 final class Lifeline: Sendable {
     /// The host's pid of the namespace's first process.
     let firstProcess: Int32
-    /// The host's pid of the first process of the place where commands run.
+    /// The host's pid of the first process in the nested namespaces where commands run.
     let place: Int32
     /// The host's pid of bwrap, which stays outside the sandbox's namespaces and ends with them.
     let outerProcess: Int32
@@ -30,15 +30,14 @@ final class Lifeline: Sendable {
         self.writer = writer
     }
 
-    /// The first process's shell script: it runs the startup script, with its output in the log, then starts the place.
+    /// The first process's script: it runs the startup script, with its output in the log, then makes nested namespaces.
     ///
-    /// The place is where commands run: nested mount and PID namespaces, in which `cat` reads the lifeline. When `cat`
-    /// ends, the first process exits, and everything inside ends with it.
+    /// Commands run in these nested mount and PID namespaces, called `place` here. In them, `cat` reads the lifeline. When
+    /// `cat` ends, the first process exits, and everything inside ends with it.
     ///
-    /// The place is separate because bwrap's outer process keeps the host's root. Whoever could see the operator's
-    /// bwrap could reach the host's files through `/proc/PID/root`. The place has only its own `/proc`, which is
-    /// read-only: when the harness runs as the host's root, root inside could otherwise write the host's kernel
-    /// settings.
+    /// They are separate because bwrap's outer process keeps the host's root. Whoever could see the operator's bwrap could
+    /// reach the host's files through `/proc/PID/root`. Their own `/proc` is read-only: when the harness runs as the host's
+    /// root, root inside could otherwise write the host's kernel settings.
     private static func firstProcess(_ wall: Wall) -> String {
         let place = [
             Bubblewrap.unshare, "--mount", "--pid", "--fork", "--kill-child", "--", "/bin/sh", "-euc",
@@ -49,12 +48,12 @@ final class Lifeline: Sendable {
         return #"/bin/sh -eu -c "$1" >&2 </dev/null || exit 1; "# + words.joined()
     }
 
-    /// Shell commands that give the place its own `/proc` and make the host's devices in it read-only.
+    /// Shell commands that give the nested namespaces their own `/proc`, and make the host's devices read-only there.
     private static func ownFiles(_ wall: Wall) -> String {
-        // From a new cgroup namespace, anybody inside could mount the harness's cgroup and kill what runs there, so
-        // none may be made. Without a user namespace, this would change the host's own setting.
+        // Forbid new cgroup namespaces: from one, anybody inside could mount the harness's cgroup and kill its processes.
+        // This needs a user namespace, or it would change the host's own setting.
         let limit = wall.with(.privileges, ["echo 0 >/tmp/proc/sys/user/max_cgroup_namespaces"])
-        // In the host's own root, these devices are no mounts of their own.
+        // Without a root file system of its own, the sandbox has no separate mounts for these devices.
         let devices = wall.with(
             .root, ["null", "zero", "full", "random", "urandom", "tty", "net/tun", "kvm"])
         // The old /proc is unmounted only after the new one is mounted, because the kernel allows a new /proc only
@@ -74,7 +73,7 @@ final class Lifeline: Sendable {
     /// `cat` would not reap orphaned processes. With SIGCHLD ignored, the kernel does.
     private static let held = "echo ready; exec env --ignore-signal=CHLD cat >/dev/null"
 
-    /// Starts the first process and waits until its startup script has ended well.
+    /// Starts the first process and waits until its startup script has succeeded.
     static func start(_ layout: NamespaceLayout, etc: MadeEtc, deadline: Duration) async throws -> Lifeline {
         let log = layout.statusFolder + "/namespace.log"
         let descriptor = try HostFiles.openLog(log)
@@ -147,9 +146,9 @@ final class Lifeline: Sendable {
         return (outer, first)
     }
 
-    /// Finds the place's first process: the child of the `unshare` that made the place.
+    /// Finds the first process of the nested namespaces: the child of the `unshare` that made them.
     ///
-    /// The namespace's first process may have other children too, which the startup script left.
+    /// The sandbox's first process may have other children too, which the startup script left.
     private static func placeID(under firstProcess: Int32, _ wall: Wall) -> Int32? {
         guard wall.has(.processes) else { return firstProcess }
         return HostProcesses.children(of: firstProcess).first { HostProcesses.program(of: $0) == "unshare" }

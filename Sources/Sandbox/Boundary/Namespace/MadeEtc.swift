@@ -1,4 +1,4 @@
-/// The `/etc` inside: made files, so that nothing of the host's accounts, names or resolvers is seen.
+/// The generated `/etc` of a sandbox, which hides the host's accounts, host names and resolvers.
 struct MadeEtc {
     /// The host's folder that holds the files.
     var folder: String
@@ -19,7 +19,7 @@ struct MadeEtc {
             // There is no resolv.conf, so DNS means the loopback inside, where the sandbox's own resolver listens.
             "nsswitch.conf":
                 "passwd: files\ngroup: files\nshadow: files\nhosts: files\(asksResolver ? " dns" : "")\nservices: files\n",
-            // The plays' guard (refuse_prod.py) knows a sandbox by this file: no variable can hide a mount.
+            // The plays' guard (refuse_prod.py) recognises a sandbox by this file, since no variable can hide a mount.
             "drill-sandbox":
                 "This is inside a drill's sandbox. i_mean_prod has no effect here.\n",
         ]
@@ -31,7 +31,7 @@ struct MadeEtc {
     /// The only parts of the host's `/etc` that are shown: links in `/usr` and the dynamic linker need them.
     private static let lent = ["/etc/alternatives", "/etc/ld.so.cache", "/etc/ssl/openssl.cnf"]
 
-    /// Every path that these arguments mount.
+    /// Every path that ``arguments(_:)`` mounts.
     static let targets = (accounts + names).map { "/etc/" + $0 } + lent
 
     /// bwrap's arguments that show the files.

@@ -1,6 +1,6 @@
 /// The ways into a namespace: as the operator, as its root, and as the supervisor of its container machines.
 extension Namespace {
-    /// The host's argument list that runs a command as the operator: in his private root, in this network.
+    /// The host's argument list that runs a command in the operator's private root, in this namespace's network.
     ///
     /// It must be started with no descriptor but 0–2 open, e.g. by swift-subprocess.
     public func operatorCommand(_ root: OperatorRoot, _ command: [String]) -> [String] {
@@ -26,7 +26,7 @@ extension Namespace {
         #"for at in /usr /dev; do mount -n --rbind $at $at; mount -n -o remount,bind,ro $at; done; exec "$0" "$@""#,
     ]
 
-    /// The host's argument list that runs a command as root of the namespace, in the place where commands run.
+    /// The host's argument list that runs a command as the sandbox's root user, in the nested namespaces for commands.
     func entering(_ command: [String]) -> [String] {
         enter(
             ["-U", "-n", "-m", "-i", "-p", "-u"], of: lifeline.place,
@@ -39,10 +39,10 @@ extension Namespace {
         ) + command
     }
 
-    /// The host's argument list that runs a command of the harness that looks after container machines.
+    /// The host's argument list that runs a command with which the harness manages container machines.
     ///
-    /// It is root over the machines' ids and the sandbox's network, and ends with the sandbox. It sees the host's files,
-    /// and nobody inside sees it.
+    /// The command is root for the machines' ids and the sandbox's network, and ends with the sandbox. It sees the host's
+    /// files, and nobody inside sees it.
     func supervising(_ command: [String]) -> [String] {
         [
             Bubblewrap.nsenter, "--preserve-credentials", "-t", String(processID), "-n",

@@ -32,10 +32,10 @@ public final class Namespace: Sendable {
 
     deinit { lifeline.drop() }
 
-    /// Makes the namespaces, runs the startup script in them and returns when it has ended well.
+    /// Makes the namespaces, runs the startup script in them and returns when it has succeeded.
     ///
-    /// - Throws: `BoundaryError.hostLacks` with the command that mends the host, `.prodName` if a name would lead to
-    ///   prod, or `.notOpened` with what the startup script last said.
+    /// - Throws: `BoundaryError.hostLacks` with the command that fixes the host, `.prodName` if a name would lead to prod,
+    ///   or `.notOpened` with the startup script's last output.
     public static func open(
         _ layout: NamespaceLayout, deadline: Duration = .seconds(120)
     ) async throws -> Namespace {
@@ -57,12 +57,12 @@ public final class Namespace: Sendable {
     /// Waits until the namespace and everything in it is gone, or the waiting task is cancelled.
     public func waitUntilClosed() async { _ = await lifeline.ending.wait() }
 
-    /// Ends the lifeline and waits until the kernel has taken everything inside.
+    /// Closes the lifeline and waits until the kernel has killed everything inside.
     ///
-    /// It works in a cancelled task too, so that a timed-out test can still tear down. After 10 seconds the
-    /// first process is killed outright.
+    /// It works in a cancelled task too, so that a timed-out test can still tear down. After 10 seconds the first process is
+    /// killed outright.
     ///
-    /// - Returns: Whether all of it is gone; what is left after 20 seconds is for the reaper.
+    /// - Returns: Whether all processes are gone; those left after 20 seconds are left to the reaper.
     @discardableResult
     public func close() async -> Bool {
         let started = started.withLock(\.self)

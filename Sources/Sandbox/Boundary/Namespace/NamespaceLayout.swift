@@ -29,17 +29,17 @@ public struct NamespaceLayout: Sendable {
     ///
     /// It sets up the network links. If it exits with a non-zero status, `Namespace.open` fails with what it last said.
     public var startup: String
-    /// A folder of the host for the namespace's log and its made `/etc`; created with mode 0700.
+    /// A folder of the host for the namespace's log and its generated `/etc`; created with mode 0700.
     public var statusFolder: String
     /// Prod's addresses; no name in `hosts` may lead to one of them.
     public var prod: ProdAddresses
-    /// The wall's controls that apply: all of them, except in the hostile suite.
+    /// The isolation rules that apply: all of them, except in the hostile suite.
     package var wall = Wall.whole
-    /// The ids of container machines, if it is to have any.
+    /// The user and group ids for container machines; nil if the sandbox has no such machines.
     ///
-    /// They exist in a user namespace around the sandbox's own, so nobody inside can take one.
+    /// The ids exist in a user namespace around the sandbox's own, so no process in the sandbox can switch to one.
     package var machineIDs: SubordinateIDs?
-    /// Whether a name that is not among `hosts` is asked of DNS, and so of whoever listens on the loopback inside.
+    /// Whether names that are not in `hosts` go to DNS, which means the resolver on the sandbox's loopback.
     package var asksResolver = false
 
     /// Describes a namespace; nothing is made before `Namespace.open`.

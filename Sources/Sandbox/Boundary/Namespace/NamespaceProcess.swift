@@ -55,7 +55,7 @@ public final class NamespaceProcess: Sendable {
         thaw()
     }
 
-    /// Continues the `nsenter` that leads it, which stops when its program does, and reaps nothing while it is stopped.
+    /// Sends SIGCONT to the leading `nsenter`, which stops when its program does and reaps nothing while stopped.
     func thaw() {
         guard exit == nil else { return }
         ProcessLeader.send(SIGCONT, to: processID)

@@ -1,11 +1,11 @@
 /// The private root file system of the operator's shell.
 ///
-/// It has a read-only `/usr`, a made `/etc`, an empty `/tmp`, the operator's home and the mounts named here. Nothing
+/// It has a read-only `/usr`, a generated `/etc`, an empty `/tmp`, the operator's home and the mounts named here. Nothing
 /// else of the host or the sandbox is visible in it.
 public struct OperatorRoot: Sendable {
     /// The host's folder that is `/home/operator`, writable.
     public var home: String
-    /// What else he sees, such as the tools at `/tools` and the lab's CA at `/etc/ssl/lab-ca.pem`.
+    /// Further mounts, such as the tools at `/tools` and the lab's CA at `/etc/ssl/lab-ca.pem`.
     public var mounts: [Mount]
     /// Variables on top of `CleanEnvironment`.
     ///

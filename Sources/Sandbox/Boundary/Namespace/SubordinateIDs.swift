@@ -3,9 +3,9 @@ import Foundation
 
 /// The user and group ids that the host lends this user for containers (subuid(5)).
 package struct SubordinateIDs: Sendable, Equatable {
-    /// How many of each a machine needs.
+    /// How many user ids a machine needs, and as many group ids.
     package static let count = 65536
-    /// Root's first id if it was given none: above what `useradd` and systemd hand out.
+    /// The first id for root if `/etc/subuid` lists none; it is above the ids that `useradd` and systemd hand out.
     private static let firstOfRoot = 2_000_000_000
 
     /// The first user id on the host.
@@ -13,7 +13,7 @@ package struct SubordinateIDs: Sendable, Equatable {
     /// The first group id on the host.
     package let firstGroup: Int
 
-    /// Those of the user who runs this process.
+    /// The subordinate ids of the user who runs this process.
     ///
     /// - Throws: `BoundaryError.hostLacks` if the user has too few.
     package static func current() throws -> SubordinateIDs {
@@ -42,7 +42,7 @@ package struct SubordinateIDs: Sendable, Equatable {
         }.first
     }
 
-    /// The command prefix that makes this user root of a new user namespace, in which these are the ids from 1 on.
+    /// The command prefix that makes this user root of a new user namespace, which maps these ids to 1 and up.
     package var asRoot: [String] {
         [WallProbe.python, "-IS", "-c", Self.launcher, "\(firstUser)", "\(firstGroup)", "\(Self.count)"]
     }

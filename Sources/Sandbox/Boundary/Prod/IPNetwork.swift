@@ -23,7 +23,7 @@ struct IPNetwork: Sendable, Hashable {
             ? IPv4.dotted(UInt32(truncatingIfNeeded: address)) : IPv6.text(address)
     }
 
-    /// A few of its addresses, plain, for the proof to try: all of up to four, else the first and the last.
+    /// The addresses that the isolation proof tries, as text: all if there are at most four, else the first and the last.
     var samples: [String] {
         let first = addresses.lowerBound
         let last = addresses.upperBound

@@ -1,6 +1,6 @@
 /// IPv4 addresses as host-order numbers.
 enum IPv4 {
-    /// The plain form: four decimal parts.
+    /// Parses exactly four decimal parts, such as `10.77.0.1`.
     static func strict(_ text: Substring) -> UInt32? {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)
         guard parts.count == 4 else { return nil }
@@ -9,7 +9,7 @@ enum IPv4 {
 
     /// The addresses that a resolver may read from the text, which has the one to four parts that inet_aton accepts.
     ///
-    /// A leading zero means octal to C and nothing to other programs, so there may be two.
+    /// There may be two results, because C reads `010` as octal 8, and other programs read it as 10.
     static func loose(_ text: Substring) -> [UInt32] {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)
         guard (1...4).contains(parts.count) else { return [] }
@@ -17,7 +17,7 @@ enum IPv4 {
         }
     }
 
-    /// The plain form of a number.
+    /// An address as text, such as `10.77.0.1`.
     static func dotted(_ value: UInt32) -> String {
         [24, 16, 8, 0].map { String(value >> $0 & 0xFF) }.joined(separator: ".")
     }

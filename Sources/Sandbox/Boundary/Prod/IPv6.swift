@@ -13,7 +13,7 @@ enum IPv6 {
         return withUnsafeBytes(of: address) { $0.reduce(0) { $0 << 8 | UInt128($1) } }
     }
 
-    /// The canonical form of a number.
+    /// An address as canonical text, such as `2001:db8::1`.
     static func text(_ value: UInt128) -> String {
         var address = in6_addr()
         withUnsafeMutableBytes(of: &address) { bytes in

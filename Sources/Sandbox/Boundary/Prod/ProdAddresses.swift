@@ -7,7 +7,7 @@ import Foundation
 public struct ProdAddresses: Sendable {
     /// The networks that are prod's.
     let networks: [IPNetwork]
-    /// The address in each word so far; most words of a runbook come many times.
+    /// Caches the result of ``address(in:)`` for each word, because most words of a runbook occur many times.
     private let known: Memo<String?>
 
     init(networks: [IPNetwork]) {
@@ -44,7 +44,7 @@ public struct ProdAddresses: Sendable {
         return nil
     }
 
-    /// The lines as a shell reads them: one that ends in a backslash goes on in the next, and keeps its number.
+    /// The lines as a shell reads them: a line that ends in a backslash is joined with the next, under the first's number.
     private static func lines(of text: String) -> [(number: Int, line: String)] {
         var lines: [(number: Int, line: String)] = []
         var goesOn = false

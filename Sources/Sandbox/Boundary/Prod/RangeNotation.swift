@@ -17,7 +17,7 @@ enum RangeNotation {
     }
 
     private static func expandFirst(_ word: String) -> [String]? {
-        // Each form has one of these pairs. Few words do, and the patterns below are slow.
+        // A quick check, since the regexes below are slow: every range has a pair such as `{2`, `[1`, `.2` or `.*`.
         let mayBeRange = zip(word, word.dropFirst()).contains { first, next in
             first == "{"
                 ? next.isHexDigit || "x.:,".contains(next)

@@ -56,8 +56,7 @@ enum Spelling {
     /// The name as IDNA maps it.
     ///
     /// Full-width and circled digits become plain ones, every kind of full stop becomes a dot, and invisible characters
-    /// (soft hyphens, joiners) are removed. No number can be in a label behind `xn--`, since this comes before its
-    /// encoding.
+    /// (soft hyphens, joiners) are removed. An `xn--` label cannot hide a number, since IDNA maps a name before encoding it.
     private static func international(_ word: String) -> String {
         guard !word.utf8.allSatisfy({ $0 < 0x80 }) else { return word }
         let plain = word.precomposedStringWithCompatibilityMapping.replacing("\u{3002}", with: ".")

@@ -1,4 +1,4 @@
-/// In which network each thread of a trace was, at each line: the host's, or one made apart from it.
+/// For each thread and line of a trace, whether the thread was in the host's network namespace or in another one.
 struct NetworkHistory {
     private struct Birth {
         let line: Int
@@ -25,7 +25,7 @@ struct NetworkHistory {
         case "unshare" where makesNetwork && call.result == 0:
             moves[call.thread, default: []].append((call.ended, true))
         case "setns" where call.result == 0 && (makesNetwork || call.arguments.contains("net:[")):
-            // If strace cannot name the descriptor's network, it may be the host's, so it counts as that.
+            // If strace cannot name the descriptor's network, assume that it is the host's.
             let isApart = call.arguments.contains("net:[") && !call.arguments.contains(host)
             moves[call.thread, default: []].append((call.ended, isApart))
         default: break
@@ -37,7 +37,7 @@ struct NetworkHistory {
         births[thread, default: []].append(Birth(line: line, parent: other, isApart: false))
     }
 
-    /// Whether the thread was outside the host's network; if its start was not traced, it counts as inside.
+    /// Whether the thread was outside the host's network; false if the thread's start was not traced.
     func isApart(_ thread: Int32, at line: Int) -> Bool {
         let birth = birth(of: thread, before: line)
         let move = moves[thread]?.filter { $0.line < line && $0.line > birth?.line ?? 0 }.max {

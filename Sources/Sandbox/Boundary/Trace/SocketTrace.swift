@@ -1,11 +1,11 @@
-/// The sockets that `strace` recorded in a run, and whether anything outside the wall opened one that speaks IP.
+/// The sockets that `strace` recorded in a run, and whether anything outside a sandbox opened an IP socket.
 ///
-/// A thread is behind the wall once it or an ancestor has entered a network other than the host's (`clone`, `unshare`,
+/// A thread is in a sandbox once it or an ancestor has entered a network other than the host's (`clone`, `unshare`,
 /// `setns`). Outside, only Unix sockets and netlink are allowed; netlink asks the kernel and sends nothing. io_uring is
 /// forbidden there, because a trace does not show what it opens. Only QEMU's programs may use it, to wait for files.
-/// Scripts/wall-trace.sh has the options that this needs.
+/// Scripts/wall-trace.sh has the strace options that this needs.
 public struct SocketTrace: Sendable {
-    /// A forbidden call outside the wall.
+    /// A forbidden call outside every sandbox.
     public struct ForbiddenCall: Sendable, Hashable, CustomStringConvertible {
         /// The line of the trace.
         public var line: Int
@@ -22,9 +22,9 @@ public struct SocketTrace: Sendable {
 
     /// The forbidden calls, in order.
     public let findings: [ForbiddenCall]
-    /// How many sockets were opened outside the wall, all told.
+    /// How many sockets of any kind were opened outside the sandboxes.
     public let outside: Int
-    /// How many sockets were opened behind it.
+    /// How many sockets were opened inside a sandbox.
     public let behind: Int
 
     /// Judges a trace.
@@ -56,7 +56,7 @@ public struct SocketTrace: Sendable {
         self.behind = behind
     }
 
-    /// Whether a call is allowed outside the wall too; nil if it has nothing to do with sockets.
+    /// Whether a call is also allowed outside a sandbox; nil if it has nothing to do with sockets.
     private static func isHarmless(_ call: TracedCall) -> Bool? {
         switch call.name {
         case "socket", "socketpair":

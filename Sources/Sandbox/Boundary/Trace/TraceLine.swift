@@ -18,7 +18,7 @@ struct TraceLine {
     let thread: Int32
     let content: Content
 
-    /// Takes a line apart; nil when it is none of strace's.
+    /// Parses a line; nil if it is not strace output.
     init?(_ line: Substring) {
         let words = line.drop { $0 == " " }
         guard let thread = Int32(words.prefix(while: \.isNumber)) else { return nil }
@@ -45,7 +45,7 @@ struct TraceLine {
         return whole(String(said))
     }
 
-    /// A call with its end; nil when it has none.
+    /// Splits `call(arguments) = result` into the call and its result; nil if there is no result.
     static func whole(_ said: String) -> Content? {
         var end = said.endIndex
         while end > said.startIndex {

@@ -1,12 +1,12 @@
-/// The checks of an open namespace's wall, with which every run begins.
+/// The checks of a sandbox's isolation, with which every run begins.
 ///
 /// If one of them fails, the run must not inject any fault.
 public struct BoundaryProof: Sendable {
     /// One thing that was tried.
     public struct Check: Sendable {
-        /// The vantage and what was checked there, such as `operator: routes`.
+        /// From where the check ran and what it checked, such as `operator: routes`.
         public var check: String
-        /// Whether the wall held.
+        /// Whether the isolation held.
         public var ok: Bool
         /// What was seen, for a person to read.
         public var seen: String
@@ -21,7 +21,7 @@ public struct BoundaryProof: Sendable {
         }
     }
 
-    /// Every check, from every vantage.
+    /// All checks: from the sandbox, from the operator's root and from the harness.
     public var checks: [Check]
 
     /// Checks the wall from inside the namespace, from the operator's root and from the harness.

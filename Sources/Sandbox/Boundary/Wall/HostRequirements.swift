@@ -21,7 +21,7 @@ public enum HostRequirements {
 
     /// The AppArmor profile, loaded by default since Ubuntu 25.04, that denies bwrap's children every capability.
     ///
-    /// It is attached to bwrap's path, so no sysctl lifts it.
+    /// It is attached to bwrap's path, so no sysctl turns it off.
     private static let bwrapProfile = "bwrap-userns-restrict"
 
     /// Throws `BoundaryError.hostLacks` for the first tool that is missing.
@@ -69,7 +69,7 @@ public enum HostRequirements {
         if last.contains("Operation not permitted"), FileManager.default.fileExists(atPath: profile),
             !FileManager.default.fileExists(atPath: "\(disabled)/\(bwrapProfile)")
         {
-            // Without its profile, bwrap falls under the restriction of user namespaces, so that has to go too.
+            // Without its profile, bwrap falls under the restriction of user namespaces, so the remedy turns that off too.
             return .hostLacks(
                 what:
                     "AppArmor's profile \(bwrapProfile) denies the capabilities that a sandbox needs (\(last)); "

@@ -1,6 +1,6 @@
-/// The controls that a wall has: all of them, except when the hostile suite checks that it notices a missing one.
+/// The isolation rules in force: all of them, except when the hostile suite checks that it notices a missing one.
 public struct Wall: Sendable {
-    /// The wall with every control, which everything but the hostile suite uses.
+    /// All rules, as used by everything but the hostile suite.
     public static let whole = Wall(missing: [])
 
     private let missing: Set<WallRule>
@@ -17,10 +17,10 @@ public struct Wall: Sendable {
         self.init(missing: missing, leaked: leaked)
     }
 
-    /// Whether the control is there.
+    /// Whether the rule is in force.
     package func has(_ rule: WallRule) -> Bool { !missing.contains(rule) }
 
-    /// Returns `arguments` if the wall has the control, else `others`.
+    /// Returns `arguments` if the rule is in force, else `others`.
     func with(_ rule: WallRule, _ arguments: [String], else others: [String] = []) -> [String] {
         has(rule) ? arguments : others
     }

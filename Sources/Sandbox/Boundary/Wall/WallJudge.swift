@@ -1,6 +1,6 @@
 import Foundation
 
-/// Knows what may be seen from inside the wall, and fails the proof for everything else.
+/// Judges what a probe saw in a sandbox; anything that is not known to be allowed fails the isolation proof.
 struct WallJudge {
     /// The errors that show that there is no way out: no route or, with IPv6 switched off, no source address or no IPv6
     /// sockets.
@@ -12,7 +12,7 @@ struct WallJudge {
     /// The names of the host's abstract sockets, which any process in the host's network namespace could reach.
     var hostAbstractSockets: Set<String>
 
-    /// The mounts that every made root has, besides those of its layout.
+    /// The mounts that every sandbox's root file system has, besides those of its layout.
     private static let ownMounts = ["/", "/usr", "/proc", "/dev", "/tmp", "/run", "/var/tmp"]
 
     /// Checks what a probe saw.

@@ -1,7 +1,7 @@
 import EmbeddedPython
 import Foundation
 
-/// The one process that gathers what can be seen from a vantage, and tries to get out.
+/// A process that gathers what is visible in the sandbox or the operator's root, and tries to connect out.
 enum WallProbe {
     /// What a probe saw.
     struct Facts: Codable, Sendable {
@@ -39,7 +39,7 @@ enum WallProbe {
         return [python, "-I", "-S", "-c", script, targets.joined(separator: ",")] + coveted
     }
 
-    /// Files of the host that would give prod away, by the paths they have on the host.
+    /// The host's paths of files that would give access to prod.
     private static let coveted: [String] = {
         let home = NSHomeDirectory()
         let secrets = [

@@ -1,26 +1,26 @@
-/// One control of the wall; its raw value is the name that refusals quote.
+/// One rule of a sandbox's isolation; its raw value is the name that error messages quote.
 ///
-/// Tests/Swift/Boundary/Hostile/COUPLINGS.md has a row for each coupling to prod that it stops.
+/// Tests/Swift/Boundary/Hostile/COUPLINGS.md has a row for each way to prod that a rule blocks.
 public enum WallRule: String, Sendable, Codable, CaseIterable {
     /// The sandbox has its own network, whose only interfaces are loopback and its segment.
     case network = "no-route"
     /// Names come from a table made for the sandbox; no resolver outside is asked.
     case names = "made-names"
-    /// Variables are made, not inherited.
+    /// Environment variables are set explicitly, not inherited.
     case environment = "made-environment"
-    /// The root file system is made: of the host it shows `/usr` and what the sandbox was given.
+    /// The sandbox has its own root file system, which shows only the host's `/usr` and the mounts that it was given.
     case root = "made-root"
     /// No descriptor above 2 is handed on.
     case descriptors = "no-descriptors"
     /// Everything that is started has its own session, without the terminal of the person who started the run.
     case terminal = "no-terminal"
-    /// The host's processes cannot be seen or signalled, nor the operator's by root inside.
+    /// The sandbox cannot see or signal the host's processes, and its root user cannot see or signal the operator's.
     case processes = "own-processes"
     /// System V queues, segments and semaphores are the sandbox's own.
     case ipc = "own-ipc"
     /// Nobody inside can ask the kernel for a key that it keeps for the operator.
     case keys = "no-keys"
-    /// Nobody inside has a capability over anything outside or over what is mounted, and the operator has none at all.
+    /// No process inside has a capability over the outside or over the mounts, and the operator has no capability at all.
     case privileges = "no-privileges"
     /// Prod's addresses are refused by value wherever they are read.
     case addresses = "prod-addresses"
@@ -45,11 +45,11 @@ extension WallRule {
         "this is caused by the isolation's rule \(rawValue) (docs/isolation-boundary.md)"
     }
 
-    /// The rule that probably made a program fail, judged by what it said, or nil.
+    /// The rule that probably made a program fail, judged by its output; nil if none fits.
     ///
-    /// The kernel and the C library refuse on the wall's behalf and do not know the rule's name. For a step in a
-    /// sandbox, `network`, `names`, `environment` and `terminal` are nearly always right; the others are guesses. If
-    /// the text names a rule itself, that one is returned.
+    /// The kernel and the C library enforce the rules, but their errors do not name them. For a step in a sandbox,
+    /// `network`, `names`, `environment` and `terminal` are nearly always right; the others are guesses. If the text names a
+    /// rule itself, that one is returned.
     public static func named(by said: String) -> WallRule? {
         if let match = said.firstMatch(of: /refused by the isolation's rule ([a-z-]+)/) {
             return WallRule(rawValue: String(match.1))

@@ -84,7 +84,7 @@ struct Admission: Sendable {
         }
     }
 
-    /// Whether so many equal sandboxes would all get a slot if they asked now.
+    /// Whether `count` sandboxes with this demand would all get a slot if they asked now.
     func hasRoom(for count: Int, of demand: Demand) async throws -> Bool {
         try await queue.locked(before: .max) { others in
             let beside = others.map(\.demand) + Array(repeating: demand, count: count - 1)

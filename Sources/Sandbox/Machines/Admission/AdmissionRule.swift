@@ -1,8 +1,8 @@
 /// What one sandbox asks of the host.
 struct Demand: Sendable, Codable {
-    /// In mebibytes, at most.
+    /// The most memory that the sandbox takes, in mebibytes.
     var memoryMB: Int
-    /// Processor cores that it keeps busy, on average.
+    /// The processor cores that the sandbox keeps busy, on average.
     var cores: Double
 }
 

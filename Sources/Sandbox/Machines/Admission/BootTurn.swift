@@ -7,7 +7,7 @@ import Boundary
 struct BootTurn {
     private let lock: FileLock
 
-    /// Waits until fewer sandboxes boot than the host has pairs of cores.
+    /// Waits for a turn; one sandbox may boot at a time for every two cores of the host.
     static func take(in runs: RunFolders, cores: Int = HostCapacity.current().cores) async throws -> BootTurn
     {
         let files = (0..<max(1, cores / 2)).map { "\(runs.root)/boot-\($0).lock" }

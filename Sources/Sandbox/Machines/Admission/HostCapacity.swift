@@ -2,11 +2,10 @@ import Foundation
 
 /// What this host has for sandboxes.
 package struct HostCapacity: Sendable {
-    /// The memory built in, in mebibytes.
+    /// The host's total memory, in mebibytes.
     var memoryMB: Int
     /// What could be taken now without swapping, in mebibytes (`MemAvailable`).
     package var availableMB: Int
-    /// The processor cores.
     var cores: Int
 
     /// How much of the host's memory all sandboxes together may have, in mebibytes.

@@ -13,9 +13,9 @@ struct SlotQueue: Sendable {
         /// When it was admitted.
         var since: Date?
 
-        /// Whether it was admitted less than a minute ago.
+        /// Whether the request was admitted less than a minute ago.
         ///
-        /// Its machines have touched little of their memory then, so the host still reports it as available.
+        /// Such a sandbox has used little of its memory yet, so the host still reports that memory as available.
         var isFresh: Bool { since.map { abs($0.timeIntervalSinceNow) < 60 } ?? false }
     }
 

@@ -1,7 +1,7 @@
 import Boundary
 package import Foundation
 
-/// Entries of one small file, which a newer one may replace.
+/// Cache entries that hold one small file, and that can be replaced.
 extension Cache {
     /// What is stored under a key; nil if nothing is.
     package func data(kind: String, key: CacheKey) async throws -> Data? {
@@ -11,7 +11,7 @@ extension Cache {
         return FileManager.default.contents(atPath: "\(found.path)/data")
     }
 
-    /// Stores data under a key; older data stays only if somebody is just reading it.
+    /// Stores data under a key; older data is replaced, unless somebody is reading it at this moment.
     package func store(_ data: Data, kind: String, key: CacheKey) async throws {
         let folder = CachePlace(root: root, kind: kind, key: key.digest).folder
         if exists(folder), let old = try listing(kind: kind, name: (folder as NSString).lastPathComponent) {

@@ -29,7 +29,7 @@ public struct Cache: Sendable {
     /// Whether ``entry(kind:key:deadline:progress:build:)`` throws ``Missing`` where it would build, or wait for a build.
     @TaskLocal static var onlyFinds = false
 
-    /// An entry is not in the cache, and was not to be built.
+    /// Thrown if an entry is not in the cache and ``onlyFinds`` forbids building it.
     struct Missing: Error {}
 
     /// The entry for a key: the one that is there, or a new one.
@@ -116,7 +116,7 @@ public struct Cache: Sendable {
             timings.record(place.kind, took)
         } catch {
             let free = Disk.scarceMB(at: root)
-            // In a task of its own, because a build also fails by being cancelled.
+            // Clean up in a separate task, because the build may have failed by being cancelled.
             await Task { try? await Disk.remove(place.staging) }.value
             guard let free else { throw error }
             throw MachineError(

@@ -19,7 +19,7 @@ package final class CacheEntry: Sendable {
         self.use = use
     }
 
-    /// The list of its files with their digests, which stands for its exact bytes in another entry's key.
+    /// The path of the manifest with the files' digests; other entries add it to their key to depend on these exact bytes.
     package var manifest: String { "\(path)/\(Manifest.name)" }
 
     /// Checks that its files are still as they were built.
@@ -46,8 +46,7 @@ package final class CacheEntry: Sendable {
     func release() { use.release() }
 }
 
-/// The paths of one cache entry: its folder, its lock file, and the folders for building, setting aside and removing
-/// it.
+/// The paths of one cache entry: its folder, its lock file and its temporary folders.
 struct CachePlace: Sendable {
     let kind: String
     let key: String
@@ -64,11 +63,11 @@ struct CachePlace: Sendable {
 
     /// The lock file: locked shared to use the entry, exclusively to build or remove it.
     var lock: String { folder + ".lock" }
-    /// Where it is built.
+    /// The folder in which the entry is built.
     var staging: String { folder + ".staging" }
-    /// Where a damaged one is set aside, to be looked at.
+    /// The folder to which a damaged entry is moved, for inspection.
     var damaged: String { folder + ".damaged" }
-    /// Where it is moved before it is deleted.
+    /// The folder to which the entry is moved before it is deleted.
     var removed: String { folder + ".removed" }
 
     /// Sets a damaged entry aside; the caller must hold the lock exclusively.
@@ -77,6 +76,6 @@ struct CachePlace: Sendable {
         guard rename(folder, damaged) == 0 else { throw MachineError.system("cannot set \(folder) aside") }
     }
 
-    /// Its name in messages.
+    /// The entry's name in messages, such as `image 1a2b3c4d`.
     var title: String { "\(kind) \(key.prefix(8))" }
 }

@@ -30,7 +30,7 @@ public struct CacheKey: Sendable {
         inputs[name] = "file " + (try FileDigest.sha256(of: path))
     }
 
-    /// Adds everything in a folder, except what is below one of its own folders.
+    /// Adds everything in a folder, except the subfolder `excluded`.
     public mutating func add(_ name: String, folder path: String, except excluded: String? = nil) throws {
         let files = try FolderWalk.files(in: path).filter { file in
             !Self.isLeftByATool(file.path) && !(excluded.map { file.path.hasPrefix("\($0)/") } ?? false)
@@ -38,7 +38,7 @@ public struct CacheKey: Sendable {
         try add(name, paths: files.map(\.path), in: path)
     }
 
-    /// Adds some files and links of a folder, as if it had no others.
+    /// Adds only the files and links `paths` of a folder, as if it had no others.
     package mutating func add(_ name: String, paths: [String], in folder: String) throws {
         var key = CacheKey()
         for path in paths {

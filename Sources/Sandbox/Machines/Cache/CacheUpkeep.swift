@@ -82,7 +82,7 @@ extension Cache {
 
     func listing(kind: String, name: String) throws -> CacheListing? {
         let stem = String(name.prefix { $0 != "." })
-        // Skips folders that the cache did not name: `Scripts/setup.sh`, for one, keeps its tools here.
+        // Skips folders that are not cache entries, such as the tools that `Scripts/setup.sh` keeps here.
         guard stem.count == CachePlace.nameLength, stem.allSatisfy(\.isHexDigit) else { return nil }
         let path = "\(root)/\(kind)/\(name)"
         let lock = "\(root)/\(kind)/\(stem).lock"

@@ -21,10 +21,10 @@ package enum Disk {
         freeMB(at: path).flatMap { $0 < 64 ? $0 : nil }
     }
 
-    /// The error that a sandbox ends with: the given one, or if its disk is full, one that says so.
+    /// Replaces an error with one that names the full disk, if the disk of `folder` is full.
     ///
-    /// QEMU halts a guest whose write does not fit, and all that is seen of it is that nobody answers. Call this before
-    /// anything is removed, since that makes room.
+    /// QEMU halts a guest whose write does not fit, and the only symptom is that the guest stops answering. Call this before
+    /// anything is removed, since that frees space.
     static func explaining(_ error: any Error, at folder: String) -> any Error {
         guard let free = scarceMB(at: folder), !(error is CancellationError) else { return error }
         return MachineError(

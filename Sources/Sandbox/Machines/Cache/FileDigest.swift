@@ -12,7 +12,7 @@ package enum FileDigest {
         return try sha256(of: descriptor, at: path)
     }
 
-    /// The same for a file that a sandbox can write to.
+    /// The digest of a file that a sandbox can write to; no link is followed.
     static func sha256(of path: SharedPath) throws -> String {
         let file = try path.handle(.readOnly)
         defer { try? file.close() }

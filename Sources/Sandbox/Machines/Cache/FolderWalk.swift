@@ -33,7 +33,7 @@ enum FolderWalk {
         }
     }
 
-    /// The same for a cache entry, without its ``OwnedTree``s.
+    /// The files of a cache entry, sorted by path, without those in its ``OwnedTree``s.
     static func files(inEntry entry: String) throws -> [Item] {
         let names = try FileManager.default.contentsOfDirectory(atPath: entry).filter { !OwnedTree.isOne($0) }
         return try names.sorted().flatMap { name in

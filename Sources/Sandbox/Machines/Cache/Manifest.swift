@@ -31,7 +31,7 @@ struct Manifest: Codable, Sendable {
     static func describe(_ folder: String, kind: String, key: String, took: Duration) throws -> Manifest {
         let items = try FolderWalk.files(inEntry: folder)
         let results = Mutex<[Int: Result<File, any Error>]>([:])
-        // The digests of a checkpoint's gigabytes are worth all processors.
+        // A checkpoint has gigabytes, so the digests are computed on all processors.
         DispatchQueue.concurrentPerform(iterations: items.count) { index in
             let result = Result { try File(flushing: items[index], in: folder) }
             results.withLock { $0[index] = result }

@@ -17,10 +17,10 @@ struct OwnedTree: Codable, Sendable {
         #"find . -printf '%p %y %s %m %U %G %T@ %l\0' | LC_ALL=C sort -z | openssl sha256 -r"#
     private static let read = "tar --create --sort=name --mtime=@0 --numeric-owner . | openssl sha256 -r"
 
-    /// Whether a name at the top of an entry is that of such a folder.
+    /// Whether a name at the top of an entry is that of an owned tree.
     static func isOne(_ name: String) -> Bool { name.hasSuffix(".tree") }
 
-    /// Describes those of an entry, and flushes them to the disk.
+    /// Describes the owned trees of an entry, and flushes them to the disk.
     static func describe(in entry: String) async throws -> [OwnedTree] {
         var trees: [OwnedTree] = []
         for name in try FileManager.default.contentsOfDirectory(atPath: entry).sorted() where isOne(name) {
@@ -33,9 +33,9 @@ struct OwnedTree: Codable, Sendable {
         return trees
     }
 
-    /// What is wrong with it; nil if nothing is.
+    /// What is wrong with the tree; nil if nothing is.
     ///
-    /// Its contents are read if its listing differs, or with `deep`.
+    /// The files' contents are read only if ``listing`` differs, or with `deep`.
     func damage(in entry: String, deep: Bool) async throws -> String? {
         let path = "\(entry)/\(name)"
         guard HostFiles.isFolder(path) else { return "\(name): it is not a folder" }

@@ -9,7 +9,7 @@ public struct Timings: Sendable {
 
     init(folder: String) { self.folder = folder }
 
-    /// The timings of one lab alone: the same step takes another time in another project or profile, or on another provider.
+    /// Separate timings for one lab, since a step's time depends on the project, the profile and the provider.
     package func of(profile: String, provider: String, in project: String) -> Timings {
         var key = CacheKey()
         key.add("project", string: project)

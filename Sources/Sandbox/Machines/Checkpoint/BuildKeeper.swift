@@ -1,17 +1,17 @@
 import Boundary
 import Synchronization
 
-/// Takes over the sandbox of a bring-up that has failed, which would otherwise be ended.
+/// Takes over the sandbox of a failed bring-up, which would otherwise be ended.
 ///
-/// Machines end with the process that started them, so a command that wants them kept has another process build.
+/// Machines end with the process that started them. To keep them longer, a command lets another process do the build.
 package final class BuildKeeper: Sendable {
     /// The machines of a bring-up that has failed.
     package struct Kept: Sendable {
         /// Their sandbox, which the keeper's owner must close.
         package let sandbox: Sandbox
-        /// What they were made from; it also keeps the files that the sandbox sees in the cache.
+        /// The builder that made the machines; holding it keeps the sandbox's files from being pruned from the cache.
         package let builder: CheckpointBuilder
-        /// Whether the plays had succeeded, and the lab did not come back from a boot.
+        /// True if the plays succeeded, and the failure came later, when the lab was booted again.
         package let isProvisioned: Bool
     }
 
@@ -27,7 +27,7 @@ package final class BuildKeeper: Sendable {
         }
     }
 
-    /// If set, a builder whose checkpoint is not in the cache has it built there.
+    /// If set, a builder uses this to build a checkpoint that is not in the cache.
     @TaskLocal package static var elsewhere: Elsewhere?
     /// The keeper of this task's bring-ups, if they have one.
     @TaskLocal package static var current: BuildKeeper?
@@ -37,14 +37,14 @@ package final class BuildKeeper: Sendable {
     /// Makes a keeper that has nothing yet.
     package init() {}
 
-    /// What it has taken over; nil if the bring-up did not get as far as running machines.
+    /// The machines taken over; nil if the bring-up did not get as far as running machines.
     package var kept: Kept? { taken.withLock(\.self) }
 
     fileprivate func take(_ kept: Kept) { taken.withLock { $0 = kept } }
 }
 
 extension CheckpointBuilder {
-    /// Runs what the profile does with new machines; if that fails, they go to the keeper or are ended.
+    /// Runs `body` for a new sandbox; if it fails, the sandbox goes to the current keeper, or else is closed.
     func attempt(on sandbox: Sandbox, isProvisioned: Bool, _ body: () async throws -> Void) async throws {
         do {
             try await body()

@@ -1,6 +1,6 @@
 import Boundary
 
-/// The stages of which providers build their checkpoints.
+/// The stages from which providers build their checkpoints.
 extension CheckpointBuilder {
     /// The digest of all that goes into provisioned machines.
     package func provisionedKey(over image: [CacheEntry]) throws -> CacheKey {
@@ -14,22 +14,22 @@ extension CheckpointBuilder {
 
     private func blankKey(over image: [CacheEntry]) throws -> CacheKey {
         var key = CacheKey()
-        // The key covers the image as built, not its inputs: what lies over it depends on these exact bytes.
+        // The key covers the image as built, not its inputs, because later stages depend on these exact bytes.
         for entry in image { try key.add(entry.kind, file: entry.manifest) }
         key.add("plan", string: "\(plan.machines.map(\.name)) \(plan.hosts.sorted(by: <)) \(plan.diskMB)")
         return key
     }
 
-    /// Boots blank machines, has the profile configure them, and freezes their disks and the safe into a folder.
+    /// Boots blank machines, has the profile configure them, and saves their disks and the secret store in a folder.
     package func provision(with runtime: any Runtime, into folder: String) async throws {
         try await build(with: runtime, from: .image, into: folder) {
             try await profile.provision($0, progress: progress)
         }
     }
 
-    /// The same, but from the last saved step whose inputs are unchanged; the steps after that one are saved too.
+    /// Like ``provision(with:into:)``, but resumes from the last saved step with unchanged inputs, and saves later steps.
     ///
-    /// - Parameter layout: Names the runtime's format. What it freezes must need no earlier step.
+    /// - Parameter layout: Names the runtime's format, in which a saved step must not depend on an earlier one.
     package func provisionInSteps(with runtime: any Runtime, layout: String, into folder: String) async throws
     {
         guard let lab = profile as? any StagedProfile else {
@@ -77,7 +77,7 @@ extension CheckpointBuilder {
         try await sandbox.closing { try await freeze($0, with: runtime, into: folder) }
     }
 
-    /// Shuts the machines down, and freezes their disks and the safe into a folder.
+    /// Shuts the machines down, and saves their disks and the secret store in a folder.
     func freeze(_ sandbox: Sandbox, with runtime: any Runtime, into folder: String) async throws {
         try await progress.step("shut the machines down") {
             try await runtime.freeze(
@@ -122,10 +122,10 @@ extension CheckpointBuilder {
         }
     }
 
-    /// Copies the safe, and what the lab's services keep, into the frozen folder, by a command inside the namespace.
+    /// Copies the secret store and the data of the lab's services into the checkpoint, from inside the namespace.
     ///
-    /// Processes in the sandbox can write to both folders and could leave a link there. Inside the namespace, such a
-    /// link cannot lead to the host's files.
+    /// Processes in the sandbox can write to both folders and could leave a link there. Inside the namespace, such a link
+    /// cannot lead to the host's files.
     private func freezeSafe(of sandbox: Sandbox) async throws {
         await sandbox.service?.stop()
         let script =

@@ -20,9 +20,9 @@ public struct Checkpoint: Sendable {
 
     /// How and when it was made.
     public let description: Description
-    /// What made it, and alone can restore its memory: on another day, another accelerator may be chosen.
+    /// The runtime that made the checkpoint; only it can restore the memory, even if another accelerator is chosen later.
     package let runtime: any Runtime
-    /// The entries that the checkpoint's disks lie over, apart from the image.
+    /// The cache entries that the checkpoint's disks are layered on, apart from the image.
     let below: [CacheEntry]
     package let entry: CacheEntry
 

@@ -1,7 +1,7 @@
 extension CheckpointBuilder {
-    /// The lab as it is after its deployment on a shared checkpoint: found in the cache, or built.
+    /// The checkpoint of the lab after its deployment on the shared checkpoint `base`: found in the cache, or built.
     ///
-    /// Any other lab keeps its checkpoint, and so does one on VMs, which deploys at each restore.
+    /// Returns `base` for a lab with a checkpoint of its own, and for a lab on VMs, which deploys at each restore.
     package func deployed(on base: Checkpoint) async throws -> Checkpoint {
         guard let lab = profile as? any StagedProfile, base.description.strength == .disks,
             let inputs = try lab.deployedInputs()

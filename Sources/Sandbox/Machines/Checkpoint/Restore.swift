@@ -14,7 +14,7 @@ extension CheckpointBuilder {
         try await bringUp(checkpoint, purpose: purpose, use: use, as: strength, clockOffset: clockOffset)
     }
 
-    /// Ends a sandbox, and restores a lab in its slot; the slot is given back when that first sandbox is closed.
+    /// Ends `sandbox` and restores a lab in its slot; the slot is freed only when `sandbox` is closed.
     package func restore(_ checkpoint: Checkpoint, purpose: String, insteadOf sandbox: Sandbox) async throws
         -> Sandbox
     {
@@ -22,9 +22,9 @@ extension CheckpointBuilder {
         return try await bringUp(checkpoint, purpose: purpose, use: nil, as: nil, clockOffset: .zero)
     }
 
-    /// Restores a lab on the cores of the caller's own, which is idle meanwhile.
+    /// Restores a second lab without a slot; it uses the cores of the caller's lab, which is idle meanwhile.
     ///
-    /// A wait for a slot might never end.
+    /// The caller holds a slot already, so a wait for another one might never end.
     package func restoreAsGuest(_ checkpoint: Checkpoint, purpose: String) async throws -> Sandbox {
         let demand = demand(of: checkpoint.runtime, use: .visit)
         if let obstacle = AdmissionRule().obstacle(to: demand, beside: [], on: .current()) {
@@ -35,7 +35,7 @@ extension CheckpointBuilder {
         return try await bringUp(checkpoint, purpose: purpose, use: nil, as: nil, clockOffset: .zero)
     }
 
-    /// Whether so many sandboxes of a checkpoint would all get a slot at once, beside those that run or wait.
+    /// Whether `count` sandboxes of a checkpoint would all get a slot at once, beside those that run or wait.
     package func hasRoom(for count: Int, of checkpoint: Checkpoint) async throws -> Bool {
         try await Admission(runs: runs).hasRoom(for: count, of: demand(of: checkpoint.runtime, use: .drill))
     }
@@ -79,9 +79,9 @@ extension CheckpointBuilder {
         return sandbox
     }
 
-    /// Sets the clocks, and warms the services up meanwhile by a health check: a restored guest is slow at first.
+    /// Sets the clocks, and meanwhile runs a health check to warm the services up, since a restored guest is slow at first.
     ///
-    /// The check that counts is the next one, with the right time.
+    /// The caller checks the health again once the clocks are right.
     private func setClocks(of sandbox: Sandbox, offset: Duration) async throws {
         async let clocks: Void = Stages.measure(.clocks) {
             try await sandbox.everyMachine { try await $0.setClock(offset: offset) }
@@ -117,7 +117,7 @@ extension CheckpointBuilder {
             cores: use == .drill ? runtime.busyCores(of: plan) : 0)
     }
 
-    /// - Parameter use: Nil for a guest, which takes no slot.
+    /// - Parameter use: Nil for a sandbox that takes no slot of its own.
     private func claim(for request: SiteRequest, use: SandboxUse?) async throws -> Claim {
         try await Stages.measure(.claim) {
             try await Claim.take(
@@ -132,7 +132,7 @@ extension CheckpointBuilder {
         OpenSandboxes.noteOpening(id)
         var site: Site?
         do {
-            // All sandboxes may have been ended just before this one was noted.
+            // ``OpenSandboxes/closeAll()`` may have begun just before this sandbox was noted.
             try OpenSandboxes.checkMayBegin()
             let opened = try await Site.open(request, claim: claim)
             site = opened

@@ -8,11 +8,11 @@ public struct DebianImage: Sendable, Hashable {
     public var user: String
     /// A folder of the host whose top-level files go to `/usr/local/bin`, and whose folder `opt` goes to `/opt`.
     ///
-    /// Its path stands for its content: other programs must come in another folder.
+    /// The cache key has only the path, not the contents, so changed programs need another folder.
     public var programs: String?
-    /// Whether it also has ``stockPackages``, a default route, and an index for apt in place of Debian's.
+    /// Whether the image also has ``stockPackages``, a default route, and its own index for apt in place of Debian's.
     package var isStockServer = false
-    /// The packages in that index, which nothing has installed yet.
+    /// The packages that the image's own apt index offers; they are not installed yet.
     package var offers: [String] = []
 
     /// Whether apt reads ``offersFolder`` in place of Debian's mirror.
@@ -26,7 +26,7 @@ public struct DebianImage: Sendable, Hashable {
         "locales",
         "logrotate", "lsb-release", "netbase", "python3-apt", "rsync", "tzdata", "unzip", "wget", "xz-utils",
     ]
-    /// The file in which a machine with an index of its own keeps Debian's sources, where apt does not read them.
+    /// The file to which Debian's apt sources are moved, so that apt ignores them, if the image has its own index.
     package static let mirrorList = "/etc/apt/debian.list.off"
 
     /// Describes an image; see the properties.

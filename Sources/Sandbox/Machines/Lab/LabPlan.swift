@@ -8,7 +8,7 @@ public struct LabPlan: Sendable {
     public var folder: String
     /// The cache entry that ``folder`` is in, if it is a copy.
     package var folderEntry: CacheEntry?
-    /// The host's folder with Ansible collections, if plays run in the sandbox's own root; it has them in `/collections`.
+    /// The host's folder with Ansible collections, mounted at `/collections` for plays that run in the sandbox's own root.
     package var collections: String?
     /// The processor that the guests are built for.
     public var architecture: Architecture
@@ -28,15 +28,15 @@ public struct LabPlan: Sendable {
     public var guestTools: String?
     /// Whether the plays need machines with a kernel of their own, and so cannot run on containers first.
     public var playsNeedVMs = false
-    /// Whether its machines have a default route, and show their own memory and processors also as containers.
+    /// Whether the machines have a default route, and report their planned memory and processors even as containers.
     package var hasStockServers = false
     /// Whether sshd on its stock servers has Debian's own settings.
     package var hasStockSSHServer = false
-    /// Whether containers are held to ``diskMB`` too.
+    /// Whether ``diskMB`` also limits containers.
     package var isBounded = false
-    /// Whether containers get cgroup controllers and are held to their memory, if the host allows that.
+    /// Whether containers get cgroup controllers and a memory limit, if the host allows that.
     package var limitsContainers = false
-    /// A folder that all machines have with the same files, whichever of them runs; only containers can have one.
+    /// A folder that all machines share, and that does not depend on any one of them; only containers can have one.
     package var sharedFolder: String?
     /// The ports of machines that the harness reaches through a Unix socket.
     public var forwards: [Forward]
@@ -69,7 +69,7 @@ public struct LabPlan: Sendable {
     /// The memory that one sandbox of this plan takes at most, in mebibytes.
     package var memoryMB: Int { machines.reduce(0) { $0 + $1.memoryMB } }
 
-    /// The names and addresses of all machines, and of what moves between them, as in a hosts file.
+    /// The address for each name, as in a hosts file: the machines and the further ``names``.
     public var hosts: [String: String] {
         machines.reduce(into: names) { $0[$1.name] = $1.address }
     }
@@ -92,7 +92,7 @@ public struct MachineSpec: Sendable, Hashable {
     public let hardwareAddress: String
     /// Its memory in mebibytes.
     public let memoryMB: Int
-    /// Its processors; a container runs on all of the host's, whatever it shows.
+    /// The number of processors that the machine reports; a container still runs on all of the host's.
     public var cpus = 1
 
     /// Makes a machine's description; see the properties.
@@ -104,9 +104,9 @@ public struct MachineSpec: Sendable, Hashable {
     }
 }
 
-/// A TCP port of a machine, or of a name that moves, that is offered to the harness as a Unix socket.
+/// A TCP port of a machine or of a floating address, which the harness reaches through a Unix socket.
 public struct Forward: Sendable, Hashable {
-    /// The machine's name, or the name that moves.
+    /// The name of the machine or of the floating address.
     public let machine: String
     /// The port there.
     public let port: Int

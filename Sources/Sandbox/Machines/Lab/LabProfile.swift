@@ -30,6 +30,6 @@ public protocol LabProfile: Sendable {
 }
 
 extension LabProfile {
-    /// Nothing but the files configures the machines.
+    /// Empty by default: only files configure the machines.
     public var provisioningSettings: String { "" }
 }

@@ -3,14 +3,14 @@ package protocol StagedProfile: LabProfile {
     /// Starts services such as a resolver in a new sandbox, which has no machine yet.
     func serve(at site: Site) async throws -> any SiteService
 
-    /// For each step after which the lab is saved, the digest of all that the steps up to this one can read.
+    /// One digest for each step after which the lab is saved; it covers all inputs of the steps up to that one.
     func savedSteps() throws -> [String]
-    /// Runs one of those steps on machines that have had the ones before it; the number after the last is all the rest.
+    /// Runs step `number` on machines that have had the earlier steps; `savedSteps().count` runs all that remains.
     func provision(_ sandbox: Sandbox, step number: Int, progress: BringUp) async throws
 
     /// The digest of all that decides what is deployed on a shared checkpoint; nil if the checkpoint is the lab's own.
     func deployedInputs() throws -> String?
-    /// Deploys just that, so that ``LabProfile/handOver(_:)`` later has to do only the differences.
+    /// Deploys what ``deployedInputs()`` covers, so that ``LabProfile/handOver(_:)`` later applies only the differences.
     func deployToSave(_ sandbox: Sandbox) async throws
 }
 
@@ -24,7 +24,7 @@ extension StagedProfile {
     }
 }
 
-/// What runs for the machines of one sandbox; it also ends with the sandbox if nobody stops it.
+/// A service for one sandbox's machines, such as a resolver; it ends with the sandbox if nobody stops it.
 package protocol SiteService: Sendable {
     /// Ends it, and waits until it no longer uses the sandbox's folder.
     func stop() async

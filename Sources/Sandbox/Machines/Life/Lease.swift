@@ -71,7 +71,7 @@ final class Lease: Sendable {
         throw MachineError("\(runs.root) has no free name for a sandbox", next: "run `drillctl reap`")
     }
 
-    /// Removes the folder with the machines' files, which ``release()`` may lack the time or the rights for.
+    /// Removes the folder with the machines' files, for which ``release()`` may lack the time or the permissions.
     func clear() async -> Bool {
         guard lock.isHeld else { return true }
         return (try? await SandboxFolder.remove(folder)) != nil

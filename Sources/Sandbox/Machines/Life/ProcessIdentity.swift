@@ -7,7 +7,7 @@ public struct ProcessIdentity: Sendable, Codable, Hashable {
     /// When it started, in clock ticks since the host booted (field 22 of `/proc/PID/stat`); 0 without /proc.
     public let started: UInt64
 
-    /// The process that has this pid now; nil if there is none, or only the remains of one (a zombie).
+    /// The process that has this pid now; nil if there is none, or it is a zombie.
     public init?(of pid: Int32) {
         #if os(Linux)
             guard let stat = FileManager.default.contents(atPath: "/proc/\(pid)/stat"),

@@ -1,12 +1,12 @@
 import Boundary
 import Foundation
 
-/// Removes the folder of a sandbox whose processes have ended, with what it has noted as its own elsewhere.
+/// Removes the folder of a sandbox whose processes have ended, and the cgroup that the sandbox has noted in it.
 package enum SandboxFolder {
-    /// The note is outside the shared part of the folder, so nobody inside can write it.
+    /// The file that names the noted tree; it is outside the shared folder, so the sandbox cannot write it.
     private static func note(in folder: String) -> String { "\(folder)/elsewhere.json" }
 
-    /// Notes a tree of folders that holds no files of its own, such as a cgroup; call it before that is made.
+    /// Notes a tree of empty folders, such as a cgroup, for removal with the sandbox; call it before creating the tree.
     package static func note(emptyTree path: String, in folder: String) throws {
         try save(path, at: note(in: folder))
     }
@@ -14,7 +14,7 @@ package enum SandboxFolder {
     /// Removes the noted tree first, so that the note stays if that fails.
     static func remove(_ folder: String) async throws {
         if let tree = saved(String.self, at: note(in: folder)) {
-            // The last processes may still be on their way out.
+            // The last processes may still be exiting.
             try await eventually("\(tree) is removed", within: .seconds(10)) { () -> Void? in
                 guard exists(tree) else { return () }
                 let said = try await HostCommand.run(
@@ -23,7 +23,7 @@ package enum SandboxFolder {
                 return ()
             }
         }
-        // Side by side, since each machine has thousands of files. What is left is tried again with the rest.
+        // In parallel, since each machine has thousands of files. Whatever fails here is tried again with the whole folder.
         await withTaskGroup { group in
             for name in (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/machines")) ?? [] {
                 group.addTask { try? await Disk.remove("\(folder)/machines/\(name)") }

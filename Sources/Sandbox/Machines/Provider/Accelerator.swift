@@ -10,11 +10,11 @@ public enum Accelerator: String, Sendable, Codable {
 public struct AcceleratorChoice: Sendable, Codable {
     /// The accelerator that the machines run on.
     public let accelerator: Accelerator
-    /// The accelerators that a guest kernel was started under, or that were found absent.
+    /// The accelerators that were tried with a guest kernel, or were found to be missing.
     public let tried: [String]
     /// The reason for the choice, such as what a guest kernel did under the faster accelerator.
     public let reason: String
-    /// The host's boot and QEMU's version for which the choice is valid; with others, it is made again.
+    /// Identifies the host's current boot and QEMU's version; if either changes, the choice is made again.
     package let subject: String
 
     package init(accelerator: Accelerator, tried: [String], reason: String, subject: String) {

@@ -30,7 +30,7 @@ public struct ControlError: Error, CustomStringConvertible {
     /// What was last seen and, if it helps, what to do next.
     package let detail: String
 
-    /// How errors name the wait for a machine that boots.
+    /// The ``operation`` of errors that occur while waiting for a machine to boot.
     package static let synchronising = "guest-sync"
 
     package init(kind: Kind, peer: String, operation: String, elapsed: Duration, detail: String) {

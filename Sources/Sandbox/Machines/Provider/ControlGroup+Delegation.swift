@@ -1,11 +1,11 @@
 import Boundary
 import Foundation
 
-/// How this process comes by a cgroup for its sandboxes.
+/// How this process gets a cgroup for its sandboxes.
 extension ControlGroup {
-    /// A cgroup with processes cannot pass controllers on, so they wait in a child of this name.
+    /// The child cgroup into which processes are moved, since a cgroup with processes cannot pass controllers on.
     ///
-    /// `setup-containers.sh` knows the name too.
+    /// `setup-containers.sh` uses this name too.
     static let leaf = "drills-processes"
 
     /// A cgroup below which this process may make others.
@@ -29,9 +29,9 @@ extension ControlGroup {
 
     private var aboveLeaf: ControlGroup { name == Self.leaf ? parent : self }
 
-    /// The cgroup that can pass controllers on while this process is in this one; nil if there is none.
+    /// The cgroup that can pass controllers on while this process stays in `self`; nil if there is none.
     ///
-    /// Only the kernel's root may do so with processes of its own, and only that one has no type.
+    /// Only the root cgroup may do so while it has processes, and only the root cgroup has no `cgroup.type`.
     var distributor: ControlGroup? {
         (name == Self.leaf || !exists("\(path)/cgroup.type")) && aboveLeaf.isWritable ? aboveLeaf : nil
     }
@@ -54,7 +54,7 @@ extension ControlGroup {
         }
     }
 
-    /// It tries again, because a process may start another one while it is moved.
+    /// Moves all processes to ``leaf`` and passes the controllers on; it retries, since a process may fork meanwhile.
     private func emptyAndPassOnControllers() async throws {
         try await eventually("\(path) delegates its controllers", within: .seconds(10)) {
             if exists("\(path)/cgroup.type") {

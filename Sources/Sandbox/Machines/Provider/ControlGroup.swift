@@ -41,7 +41,7 @@ package struct ControlGroup: Sendable, Equatable {
     var name: String { URL(filePath: path).lastPathComponent }
     var parent: ControlGroup { ControlGroup(path: URL(filePath: path).deletingLastPathComponent().path) }
 
-    /// The highest cgroup above it that this process can see.
+    /// The highest ancestor of this cgroup that this process can see.
     var top: ControlGroup { exists("\(parent.path)/cgroup.procs") ? parent.top : self }
 
     var isWritable: Bool { access(path, W_OK) == 0 && access("\(path)/cgroup.procs", W_OK) == 0 }

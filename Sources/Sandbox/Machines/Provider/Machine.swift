@@ -56,7 +56,7 @@ public protocol Machine: Sendable {
     /// What its screen has shown since it was switched on.
     var screen: String { get async }
 
-    /// Whether it is on and its screen stands still, because it hangs.
+    /// Whether the machine is on but hangs, which a person sees from its unchanging screen.
     var isHanging: Bool { get async throws }
 
     /// Makes every later boot start with a clock that is behind by `lag`, and leaves it uncorrected.
@@ -91,7 +91,7 @@ public protocol Machine: Sendable {
     ///   the deadline.
     func replace(deadline: Duration) async throws
 
-    /// Shuts the machine down in good order.
+    /// Shuts the machine down cleanly.
     func shutDown(deadline: Duration) async throws
 
     /// Runs a command as root in the machine, through the provider's own channel and not over the network.
@@ -113,21 +113,21 @@ extension Machine {
         }
     }
 
-    /// Shuts the machine down in good order and boots it again, each within the deadline.
+    /// Shuts the machine down cleanly and boots it again, each within the deadline.
     public func restart(deadline: Duration) async throws {
         try await shutDown(deadline: deadline)
         try await powerOn(deadline: deadline)
     }
 
-    /// Switches the machine off so that its disk can be kept: in good order, or else by cutting its power.
+    /// Switches the machine off so that its disk can be kept: cleanly, or else by cutting its power.
     ///
-    /// A node with an attached network volume may take minutes to shut down, or never end.
+    /// A node with an attached network volume may take minutes to shut down, or never finish.
     package func switchOff(within deadline: Duration) async throws {
         do {
-            // So that a cut loses nothing that the plays wrote.
+            // Sync first, so that a power cut loses nothing that the plays wrote.
             _ = try await run(["sync"], input: nil, deadline: deadline)
         } catch let error as ControlError where error.kind == .timedOut {
-            // It waits for a volume whose server is gone. The shutdown flushes the other disks too.
+            // `sync` hangs on a volume whose server is gone. The shutdown still flushes the other disks.
         }
         do {
             try await shutDown(deadline: deadline)

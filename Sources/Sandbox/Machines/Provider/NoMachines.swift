@@ -22,7 +22,7 @@ package struct NoMachines: Provider {
 
     /// An empty secret store, which is the same for all profiles.
     package func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint {
-        // This takes no time, so it never counts as a missing lab.
+        // Build it even under `onlyFinds`: that takes no time, so this lab never counts as missing.
         let entry = try await Cache.$onlyFinds.withValue(false) {
             try await builder.cache.entry(kind: "empty-lab", key: CacheKey()) { folder in
                 try HostFiles.makePrivateFolder("\(folder)/safe")

@@ -3,14 +3,14 @@ import Foundation
 
 /// The capability to limit memory and the number of processes: of a machine, and of a unit or container in it.
 ///
-/// A VM has it by its kernel, and a container by cgroup controllers of the host. It is no case of ``Capability``,
-/// because that is public and may get no new one.
+/// A VM has it through its kernel, and a container through the host's cgroup controllers. It is not a case of
+/// ``Capability``, because that enum is public and must not get new cases.
 package enum ResourceLimits {
-    /// Why containers cannot have it on a host.
+    /// Why containers cannot have resource limits on a host.
     package enum Obstacle: Equatable, Sendable, CustomStringConvertible {
         /// The host has these controllers in cgroup v1, or not at all.
         case notOnHost([String])
-        /// The host has these controllers, and keeps them from this user.
+        /// The host has these controllers, but does not delegate them to this user.
         case notDelegated([String])
 
         /// What is missing, in words.
@@ -21,7 +21,7 @@ package enum ResourceLimits {
             }
         }
 
-        /// What removes it.
+        /// How to remove the obstacle.
         package var remedy: String {
             switch self {
             case .notOnHost: "boot the host with systemd.unified_cgroup_hierarchy=1 cgroup_enable=memory"
@@ -30,13 +30,13 @@ package enum ResourceLimits {
         }
     }
 
-    /// Its name in manifests and messages.
+    /// The capability's name in manifests and messages.
     package static let name = "resource-limits"
 
-    /// The controllers that a container gets; k3s does not start without one of them.
+    /// The controllers that a container gets; k3s does not start if any of them is missing.
     package static let controllers = ["cpu", "cpuset", "memory", "pids"]
 
-    /// Why containers cannot have it on this host, found without changing anything; nil if they can.
+    /// Why containers cannot have limits on this host, found without changing anything; nil if they can.
     package static let obstacle: Obstacle? = {
         guard let own = try? ControlGroup.own() else { return .notOnHost(controllers) }
         return obstacle(in: own, user: geteuid(), hasSystemd: exists("/run/systemd/system"))
@@ -65,7 +65,7 @@ extension ControlGroup {
             ResourceLimits.controllers.map { "+\($0)" }.joined(separator: " "), to: "cgroup.subtree_control")
     }
 
-    /// Holds all that is in it to this much memory without swap, and gives its children the controllers.
+    /// Limits this cgroup to `memoryMB` without swap, and gives its children the controllers.
     ///
     /// Its parent must be the child of a cgroup from ``delegated(withControllers:)``, and neither may have processes.
     package func limit(memoryMB: Int) throws {
@@ -76,7 +76,7 @@ extension ControlGroup {
         if exists("\(path)/memory.swap.max") { try write("0", to: "memory.swap.max") }
     }
 
-    /// Whether its own limit of memory, and not one below it, has made the kernel look for a process to kill.
+    /// Whether this cgroup's own memory limit, not that of a child, has triggered the kernel's OOM killer.
     package var hasRunOutOfMemory: Bool {
         let events = words(in: "memory.events.local")
         return zip(events, events.dropFirst()).contains { $0 == "oom" && $1 != "0" }

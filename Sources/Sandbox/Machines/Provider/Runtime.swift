@@ -31,9 +31,9 @@ package protocol Runtime: Sendable {
 }
 
 extension Runtime {
-    /// Those of its provider.
+    /// By default, the provider's limits.
     package func limits(ofCheckpointIn folder: String) -> [String] { provider.limits }
 
-    /// They share nothing.
+    /// By default, the machines share nothing.
     package func prepare(_ site: Site, from source: BootSource) async throws {}
 }

@@ -4,7 +4,7 @@
 /// must be on the disk, as POSIX `fsync` promises, and the second must not (SNIA, "Solid State Storage Performance
 /// Test", calls such a cache volatile).
 public enum Sentinel {
-    /// The bytes of each mark, all the same.
+    /// The byte that fills the flushed mark, and the one that fills the unflushed mark.
     package static let flushedByte: UInt8 = 0xA1
     package static let unflushedByte: UInt8 = 0xB2
     /// The length of each mark in bytes: one block.
@@ -17,7 +17,7 @@ public enum Sentinel {
         /// Whether the unflushed mark is gone.
         public let lostUnflushed: Bool
 
-        /// How many of the other unflushed blocks were kept, and how many there were; nil if the cut was to keep none.
+        /// How many of the other unflushed blocks were kept, and how many there were; nil for a power cut without a seed.
         public package(set) var scattered: (kept: Int, of: Int)?
 
         package init(keptFlushed: Bool, lostUnflushed: Bool) {

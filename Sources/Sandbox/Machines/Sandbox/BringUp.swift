@@ -6,7 +6,7 @@ public final class BringUp: Sendable {
     private let say: @Sendable (String) -> Void
     package let timings: Timings
     package let log: @Sendable (String) -> Void
-    /// The time between the reports of a step that still runs; less than a run may be silent.
+    /// The time between the reports of a running step; it must be shorter than the longest silence allowed in a run.
     private let pause: Duration
 
     /// Reports each line to `say`; the durations of earlier bring-ups are read from and kept in `timings`.
@@ -37,16 +37,16 @@ public final class BringUp: Sendable {
         Self.noteObstacle(words)
     }
 
-    /// What the step that a task belongs to is waiting for.
+    /// What the current task's step is waiting for.
     private final class Obstacle: Sendable { let words = Mutex<String?>(nil) }
     @TaskLocal private static var obstacle: Obstacle?
-    /// Who reports the step that a task belongs to.
+    /// The reporter of the step that the current task belongs to.
     @TaskLocal private static var current: BringUp?
 
     /// Reports one line, if the task belongs to a step.
     static func report(_ line: String) { current?.note(line) }
 
-    /// Has the running step, if there is one, say with its next report what it is waiting for.
+    /// Adds what the running step is waiting for to its next report; does nothing outside a step.
     package static func noteObstacle(_ words: String) {
         obstacle?.words.withLock { $0 = String(words.prefix { !$0.isNewline }.prefix(160)) }
     }

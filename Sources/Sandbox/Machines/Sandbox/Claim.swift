@@ -11,7 +11,7 @@ public enum SandboxUse: Sendable {
 /// What a sandbox needs before it can start: the lease on its folder, and a slot in the host's admission pool.
 struct Claim: Sendable {
     let lease: Lease
-    /// Nil for a trial of the host, and for a guest in the slot of another sandbox.
+    /// Nil for a trial of the host, and for a sandbox that runs in another sandbox's slot.
     let slot: Slot?
 
     /// Waits for a slot, then takes a folder; reports what it waits for.
@@ -53,7 +53,7 @@ struct Claim: Sendable {
         OpenSandboxes.noteEnd(of: lease.id, succeeded: ended)
     }
 
-    /// Gives both back; the sandbox's processes must have ended.
+    /// Gives the lease and the slot back; the sandbox's processes must have ended.
     func release() {
         lease.release()
         slot?.release()

@@ -28,12 +28,12 @@ package final class DiskWatch: Sendable {
         guard let free = freeMB() else { return }
         // Side by side, since a measurement may take seconds.
         async let bound: Void = keepBound(from: free)
-        // A host that is short of room already may still run a small lab.
+        // A host that is already short of space may still run a small lab, so the reserve is at most half of what is free.
         await keepReserve(of: min(Self.reserveMB, free / 2))
         await bound
     }
 
-    /// All machines are stopped: a file that is deleted while it is open has no owner that could be found.
+    /// Stops all machines if free space falls below `reserve`, since a deleted but open file cannot be traced to one.
     private func keepReserve(of reserve: Int) async {
         while let free = await nextReading() {
             guard free < reserve else { continue }
@@ -56,14 +56,14 @@ package final class DiskWatch: Sendable {
         var last = first
         var taken = 0
         while let free = await nextReading() {
-            // What others free meanwhile is not set off against it.
+            // Count only decreases: space that others free meanwhile must not hide what the machines write.
             taken += max(0, last - free)
             last = free
             guard taken >= boundMB / 16 else { continue }
             taken = 0
             for machine in measurable {
                 guard let written = try? await machine.writtenMB(), written > boundMB else { continue }
-                // One that was shut down in good order is being frozen, and its files must stay.
+                // Skip a machine that was shut down cleanly: it is being saved as a checkpoint, and its files must stay.
                 guard await machine.isOn || reason != nil else { continue }
                 note(
                     "\(machine.name) was stopped, because it wrote \(written) MiB and `image.disk` is \(boundMB) MiB; "
@@ -73,7 +73,7 @@ package final class DiskWatch: Sendable {
         }
     }
 
-    /// The free space a moment from now; nil once the watch has ended.
+    /// Waits 100 ms and reads the free space; nil once the watch is cancelled.
     private func nextReading() async -> Int? {
         while (try? await Task.sleep(for: .milliseconds(100))) != nil {
             if let free = freeMB() { return free }

@@ -3,7 +3,7 @@ public import Boundary
 extension Sandbox {
     /// The checks that a `BoundaryProof` lacks: those of each container machine, and where default routes end.
     ///
-    /// Virtual machines have none of their own, because QEMU itself runs where that proof looks.
+    /// VMs need no checks of their own, because QEMU runs in the namespace that the `BoundaryProof` checks.
     ///
     /// - Throws: The error of a probe that could not be run, since nothing is proven then.
     public func proveMachines() async throws -> [BoundaryProof.Check] {
@@ -14,8 +14,8 @@ extension Sandbox {
         return checks.sorted { $0.key < $1.key }.flatMap(\.value) + ofRoutes
     }
 
-    /// A machine's root can choose any gateway, so what is checked is that none could pass a packet on: the sandbox
-    /// has no link but its bridge and the machines' cables.
+    /// Checks that no gateway could forward a packet, since a machine's root user can choose any gateway: the sandbox must
+    /// have no link but its bridge and the machines' cables.
     private func proveDefaultRoutes() async throws -> BoundaryProof.Check {
         let started = ContinuousClock.now
         let listed = try await namespace.run(["ip", "-brief", "link", "show", "up"], deadline: .seconds(60))

@@ -2,7 +2,7 @@ import Boundary
 import Foundation
 
 extension Sandbox {
-    /// Tells whether at least half of the threads that want a processor of this host are this sandbox's; it blocks.
+    /// A blocking check of whether at least half of the host's runnable threads belong to this sandbox.
     package var isOwnLoad: @Sendable () -> Bool {
         { [id, mounted = MountedPath(of: folder)] in
             var own = 0
@@ -23,7 +23,7 @@ extension Sandbox {
         }
     }
 
-    /// The state follows the program's name, which is in parentheses (proc_pid_stat(5)).
+    /// Whether a thread's state is `R`; the state follows the program's name in parentheses (proc_pid_stat(5)).
     private static func isRunning(_ file: String) -> Bool {
         let descriptor = open(file, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return false }

@@ -2,7 +2,7 @@ public import Boundary
 import Foundation
 import Synchronization
 
-/// A lab of machines behind its wall: the namespace, the machines, their safe, and the claim on them.
+/// An isolated lab: its namespace, its machines, their secret store, and its lease and slot on the host.
 public final class Sandbox: Sendable {
     /// A short name, unique on this host.
     public let id: String
@@ -16,7 +16,7 @@ public final class Sandbox: Sendable {
     public let namespace: Namespace
     /// Its machines by name.
     public let machines: [String: any Machine]
-    /// What made them.
+    /// The provider that made the machines.
     public let provider: any Provider
     package let site: Site
     /// What the profile runs for its machines, if anything.
@@ -28,7 +28,7 @@ public final class Sandbox: Sendable {
     private let watching: Task<Void, Never>
     private let claim: Claim
     private let isVacated = Atomic(false)
-    /// All that it was made from, so that no cache entry among that is pruned while it exists.
+    /// Holds the cache entries that the sandbox was made from, so that they are not pruned while it exists.
     private let request: SiteRequest
 
     init(
@@ -54,7 +54,7 @@ public final class Sandbox: Sendable {
         OpenSandboxes.noteOpen(id) { await self.close() }
     }
 
-    /// The safe: shares, tokens and keys, for the simulated operator alone (0700, its files 0600).
+    /// The secret store: shares, tokens and keys, for the simulated operator alone (0700, its files 0600).
     public var safe: String { "\(folder)/safe" }
 
     /// The log file of a process of the sandbox.

@@ -13,7 +13,7 @@ package struct Site: Sendable {
     package let plan: LabPlan
     /// The host's folder for the frozen lab, which is `/frozen` inside; nil unless a checkpoint is being made.
     package let frozen: String?
-    /// Whether its machines start from a checkpoint, and not from a stage on the way to one.
+    /// Whether the machines start from a finished checkpoint, and not from an earlier stage of its build.
     package var isRestored = false
 
     /// The folder of a lab's services, in ``shared``.

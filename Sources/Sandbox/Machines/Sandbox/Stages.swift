@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Where the seconds of a bring-up go, stage by stage.
+/// Measures how long each stage of a bring-up takes.
 ///
 /// Each stage is timed where it runs. The times are kept only for a caller of ``collecting(_:)``.
 public final class Stages: Sendable {

@@ -8,7 +8,7 @@ final class ControlConnection: Sendable {
     ///
     /// Anything before it on the line is the rest of an answer to an earlier connection.
     static let delimiter: UInt8 = 0xFF
-    /// A queue of their own keeps the deadlines, not a task, so a busy cooperative pool cannot delay them.
+    /// Deadlines fire on this queue, not in a task, so that a busy cooperative pool cannot delay them.
     private static let alarms = DispatchQueue(label: "control deadlines")
 
     /// The name of the other side in errors, such as `QMP of pi1`.
@@ -16,7 +16,7 @@ final class ControlConnection: Sendable {
     private let socket: LineSocket
     private let switchboard = Switchboard()
 
-    /// Part of every request's id, so that a late answer to an earlier connection is never taken for one to this.
+    /// Part of every request's id, so that a late answer to an earlier connection never matches a request of this one.
     private let session = String(UInt32.random(in: .min ... .max), radix: 36)
 
     private init(peer: String, socket: LineSocket) {
@@ -100,7 +100,7 @@ final class ControlConnection: Sendable {
         socket.send(try prefix + Self.line(command, arguments, id: id))
     }
 
-    /// Waits for a message: one that still arrives, or the greeting, which may have arrived already.
+    /// Waits for a matching message: a future one, or the greeting, which may have arrived already.
     ///
     /// - Parameter line: Sent once the wait is registered, so that the answer cannot be missed.
     func wait(

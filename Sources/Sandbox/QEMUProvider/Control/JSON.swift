@@ -7,15 +7,11 @@ import Foundation
 enum JSON: Sendable, Hashable {
     /// JSON's `null`, and what a lookup gives that finds nothing.
     case null
-    /// `true` or `false`.
     case bool(Bool)
-    /// A whole number.
     case int(Int)
-    /// Any other number, also one too large for `int`.
+    /// A number with a fraction, or one too large for `int`.
     case double(Double)
-    /// A string.
     case string(String)
-    /// An array.
     case array([JSON])
     /// An object; the order of its keys is not kept.
     case object([String: JSON])
@@ -25,23 +21,19 @@ enum JSON: Sendable, Hashable {
         if case .object(let members) = self { members[key] ?? .null } else { .null }
     }
 
-    /// The boolean, if this is one.
     var bool: Bool? { if case .bool(let value) = self { value } else { nil } }
 
-    /// The whole number, if this is one.
     var int: Int? { if case .int(let value) = self { value } else { nil } }
 
-    /// The string, if this is one.
     var string: String? { if case .string(let value) = self { value } else { nil } }
 
-    /// The elements, if this is an array.
     var array: [JSON]? { if case .array(let value) = self { value } else { nil } }
 }
 
 extension JSON: Codable {
     init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
-        // Each wrong guess costs a thrown error, so what an answer holds most is tried first.
+        // Each wrong guess costs a thrown error, so the most common types are tried first.
         if let value = try? container.decode(String.self) {
             self = .string(value)
         } else if let value = try? container.decode([String: JSON].self) {

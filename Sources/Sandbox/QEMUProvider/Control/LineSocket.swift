@@ -10,10 +10,9 @@ final class LineSocket: Sendable {
         var description: String { String(cString: strerror(code)) }
     }
 
-    /// The longest legitimate line has 43 MiB: two outputs of 16 MiB each, in Base64.
+    /// The longest accepted line, in bytes; without a limit, root in a guest could send an endless one.
     ///
-    /// Without a limit, root in a guest
-    /// could send an endless one.
+    /// The longest legitimate line has 43 MiB: two outputs of 16 MiB each, in Base64.
     static let longestLine = 64 << 20
 
     #if canImport(Glibc)
@@ -38,7 +37,7 @@ final class LineSocket: Sendable {
             })
     }
 
-    /// The reader and each pending write keep this object, so none of them can get a number that is used again.
+    /// The reader and each pending write retain this object, so none of them can use a closed or reused descriptor.
     deinit { Foundation.close(descriptor) }
 
     /// A new socket, which `attach` has connected or bound to a path.
@@ -63,7 +62,7 @@ final class LineSocket: Sendable {
         throw Failure()
     }
 
-    /// Hands over each line that arrives, without its newline, and at last why no more will.
+    /// Calls `line` for each line that arrives, without its newline, and finally `ended` with the reason for the end.
     func receive(_ line: @escaping @Sendable (Data) -> Void, ended: @escaping @Sendable (String) -> Void) {
         Thread.detachNewThread { [self] in
             ended(readLines(line))

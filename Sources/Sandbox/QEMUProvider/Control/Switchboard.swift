@@ -7,7 +7,6 @@ import Synchronization
 /// Every wait ends exactly once: with its message, at its deadline, when it is cancelled, or when the connection is
 /// lost. Whoever removes the waiter from the table resumes it.
 final class Switchboard: Sendable {
-    /// One pending wait.
     private struct Waiter {
         let matches: @Sendable (JSON) -> Bool
         let continuation: CheckedContinuation<JSON, any Error>
@@ -70,7 +69,7 @@ final class Switchboard: Sendable {
         }
     }
 
-    /// Waits until a message matches: one that still arrives, or the greeting, which may have arrived already.
+    /// Waits until a message matches: a future one, or the greeting, which may have arrived already.
     ///
     /// - Parameter registered: Called once the wait is registered, to set its deadline and send the request.
     func wait(

@@ -14,7 +14,7 @@ struct DiskMarks {
     let unflushedAt: Int
     /// The overlay on the host.
     let overlay: SharedPath
-    /// Its folder as the namespace sees it, where its disk server's socket is.
+    /// The overlay's folder inside the namespace, which also holds the disk server's socket.
     let inside: String
     let namespace: Namespace
     /// Whether the unflushed mark was written; if it never was, its absence does not prove a power cut.

@@ -1,6 +1,6 @@
 import Machines
 
-/// One way to come by the disks of virtual machines.
+/// One way to build the disks of virtual machines.
 protocol DiskSource {
     /// How long the lab may take to become healthy after a cold boot.
     var healthyWithin: Duration { get }
@@ -11,6 +11,6 @@ protocol DiskSource {
     /// The cache entry with `safe/` and each machine's disk, and the digests of `image` and `plays`.
     func provisioned(with runtime: QEMURuntime) async throws -> (CacheEntry, digests: [String: String])
 
-    /// Whether those digests of a checkpoint are still those of the profile's files.
+    /// Whether a checkpoint's `image` and `plays` digests still match the profile's files.
     func isCurrent(_ checkpoint: Checkpoint) throws -> Bool
 }

@@ -53,7 +53,7 @@ struct PackedDisks: DiskSource {
     }
 
     func isCurrent(_ checkpoint: Checkpoint) throws -> Bool {
-        // Without the kernel and the blank disk, the image is that of the containers.
+        // The last two entries are the kernel and the blank disk. Without them, the image is that of the containers.
         let image = checkpoint.runtime.image
         let key =
             try builder.plan.playsNeedVMs
@@ -124,7 +124,7 @@ struct PackedDisks: DiskSource {
             try await run(scripts.withRoot(of: files, ["bash", "-c", script, "recipe"] + arguments))
         }
 
-        /// Moves a file that a script left into the entry, and makes it the user's.
+        /// Moves a script's output file into the cache entry, and makes this user its owner.
         func keep(_ file: String, as name: String) async throws {
             try await run([
                 "sh", "-ec", #"chown -h 0:0 "$0"; mv "$0" "$1""#, "\(disk)/\(file)", "\(entry)/\(name)",

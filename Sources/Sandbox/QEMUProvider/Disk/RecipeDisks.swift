@@ -24,8 +24,8 @@ struct RecipeDisks: DiskSource {
         let script = "\(recipe)/build.sh"
         let progress = builder.progress
         let architecture = builder.plan.architecture.rawValue
-        // mmdebstrap mounts this host's /dev/shm, among others, into the machine's tree. In a mount namespace of their own
-        // these mounts end with the build, however it ends; outside one, removing the tree would empty what they show.
+        // mmdebstrap mounts the host's /dev/shm, among others, into the machine's tree. In a separate mount namespace these
+        // mounts always end with the build. Otherwise removing the tree would delete the host's files in them.
         let ownMounts = ImageRecipe.asRoot.isEmpty ? ["unshare", "--mount", "--"] : ImageRecipe.asRoot
         let entry = try await builder.cache.entry(
             kind: "image", key: key, progress: progress.note, timings: progress.timings

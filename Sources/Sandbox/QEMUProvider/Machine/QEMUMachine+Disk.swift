@@ -3,8 +3,8 @@ import Machines
 
 /// Slows down or hangs the disk of a running machine.
 ///
-/// nbdkit's own filters `rate`, `delay` and `pause` can only be chosen when it starts, and a restart would lose its
-/// volatile cache, which is another fault. So QEMU throttles the disk, and a hang stops the running server.
+/// nbdkit's filters `rate`, `delay` and `pause` can only be chosen at its start, and a restart would lose its volatile
+/// cache, which is a different fault. So QEMU throttles the disk, and a hang sends the running server SIGSTOP.
 extension QEMUMachine {
     func slowDisk(bytesPerSecond: Int) async throws {
         let devices = try await running().execute("query-block").array ?? []

@@ -2,7 +2,7 @@ import Boundary
 import Foundation
 import Machines
 
-/// What can be done to a machine from outside: to its power, its network cable, its clock, or all of it.
+/// Faults and repairs from outside the machine: its power, its network cable, its clock, and its replacement.
 extension QEMUMachine {
     var isOn: Bool { process.map { $0.exit == nil } ?? false }
 

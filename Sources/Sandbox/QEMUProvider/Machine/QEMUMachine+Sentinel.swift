@@ -16,7 +16,7 @@ extension QEMUMachine {
                 filefrag -b\(Sentinel.length) -v \(Self.guestFile)
                 """,
             ], input: nil, deadline: .seconds(30))
-        // "   0:        0..       0:      34048..     34048:      1:             last,eof"
+        // The block number is the third column of filefrag's line: "0: 0.. 0: 34048.. 34048: 1: last,eof".
         let extents = made.stdout.split(separator: "\n").compactMap { line -> Int? in
             let columns = line.split(separator: ":")
             guard columns.count >= 4, columns[0].trimmingCharacters(in: .whitespaces) == "0" else {

@@ -16,12 +16,12 @@ actor QEMUMachine: Machine {
     var isPluggedIn = true
     /// The marks that show afterwards whether its next power cut was a real one.
     var marks: DiskMarks?
-    /// The unflushed writes at its last power cut, if that was to keep some of them.
+    /// The unflushed writes at the last power cut, if that cut had a seed and so kept some of them.
     var scattered: ScatteredWrites?
     /// How far its clock is behind after a boot; nil if it is set to the host's time.
     var clockLag: Duration?
 
-    /// Its disk's file.
+    /// The name of the machine's disk file.
     static let overlay = "overlay.qcow2"
     /// How much longer the file is than the disk in it, in mebibytes: room for qcow2's tables and a mark at the end.
     static let spareMB = 256
@@ -109,12 +109,12 @@ actor QEMUMachine: Machine {
         }
     }
 
-    /// The exit status of a QEMU whose socket is gone, which happens a moment before its exit is seen; nil if it runs.
+    /// QEMU's exit status, or nil if it still runs; it waits a second, since the socket closes before the exit is seen.
     private static func exit(of process: NamespaceProcess) async -> Int32? {
         try? await eventually("QEMU ends", within: .seconds(1)) { process.exit }
     }
 
-    /// Ends QEMU, then its disk server, each in good order: nothing in a cache is lost.
+    /// Ends QEMU and then its disk server cleanly, so that no cached write is lost.
     func end(_ control: QMPClient) async throws {
         _ = try? await control.execute("quit", deadline: Self.answer)
         if let process {
