@@ -3,13 +3,13 @@ import StrictYAML
 extension ProfileManifest {
     /// The Ansible that the operator has.
     public struct Ansible: Sendable {
-        /// What pip installs for it, `ansible-core` among them if its version is named.
+        /// The packages that pip installs, including `ansible-core` if the manifest names its version.
         public var packages: [String] = []
         /// The file that lists its roles and collections, relative to the profile's files.
         public var requirements: String?
-        /// Its `ansible.cfg`, likewise.
+        /// The path of `ansible.cfg`, relative to the profile's files.
         public var configuration: String?
-        /// The tasks that are not run, each by its name or by its module's, with or without the collection.
+        /// The tasks to skip, each given by its own name or by its module's name (with or without the collection).
         package var leaveOut: [String] = []
 
         init() {}

@@ -2,12 +2,12 @@ import Foundation
 
 /// A server from which this host's apt takes packages.
 package struct AptServer: Hashable, Sendable {
-    /// Its name or IPv4 address.
+    /// The server's name or IPv4 address.
     package let host: String
     /// Its port, if the source names one.
     package let port: Int?
 
-    /// Those of the sources in apt's folder, in both formats, and of the lists of mirrors that these name.
+    /// The servers in apt's sources (`.list` and `.sources` files) and in the mirror lists that the sources refer to.
     package static func all(in folder: String = "/etc/apt") -> [AptServer] {
         let parts = (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/sources.list.d")) ?? []
         let files =

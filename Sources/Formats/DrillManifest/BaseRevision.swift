@@ -4,7 +4,7 @@ import Foundation
 package struct BaseRevision: Sendable {
     /// The commit's id.
     package let commit: String
-    /// The project's copy.
+    /// The temporary checkout of the commit.
     package let checkout: Checkout
     /// The files that differ in the working tree, relative to the project; new and deleted ones too.
     package let changed: [String]
@@ -44,6 +44,5 @@ package struct BaseRevision: Sendable {
         }
     }
 
-    /// Removes the copy.
     package func remove() { try? FileManager.default.removeItem(atPath: folder) }
 }

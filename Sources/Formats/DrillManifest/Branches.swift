@@ -2,13 +2,13 @@ import Foundation
 
 /// The branches of a repository, and those of its remote as they were last fetched.
 package struct Branches: Sendable {
-    /// The commits, by the whole names of their references, so that no tag can pass for one.
+    /// The commit of each branch, by full name such as `refs/heads/main`, so that a tag is never taken for a branch.
     package let commits: [String: String]
     /// `origin`, or else the only remote; nil if there is neither.
     package let remote: String?
     private let folder: String
 
-    /// Asks git, which contacts no server for it.
+    /// Reads the branches from git without contacting a server.
     package init(in folder: String) throws {
         let lines = try WorkingTree.git(
             ["for-each-ref", "--format=%(refname) %(objectname)", "refs/heads", "refs/remotes"], in: folder
@@ -25,7 +25,7 @@ package struct Branches: Sendable {
         remote.flatMap { commits["refs/remotes/\($0)/\(branch)"] }
     }
 
-    /// Where the remote is; nil if there is none.
+    /// The remote's URL; nil if there is no remote.
     package var remoteURL: String? { line("config", "remote.\(remote ?? "origin").url") }
 
     /// The name that the default branch has on the remote, or will have after the first push.

@@ -1,7 +1,7 @@
 import StrictYAML
 
 extension ProfileManifest {
-    /// An S3 bucket of production, for which the sandbox has one under the same URL (docs/buckets.md).
+    /// An S3 bucket of production, which the sandbox imitates under the same URL (docs/buckets.md).
     package struct Bucket: Sendable, Hashable {
         /// `https` or `http`.
         package let scheme: String
@@ -15,7 +15,7 @@ extension ProfileManifest {
         /// The value that `drillctl init` gives each Secret.
         private static let usualKey = "stand-in"
 
-        /// The program that serves them; `Tests/Python/stand-ins/test_buckets.py` says what it must do.
+        /// The program that serves the buckets; `Tests/Python/stand-ins/test_buckets.py` says what it must do.
         static func server() throws -> Tool {
             let entry = """
                 conda: minio-server=2025.01.20.14.49.07

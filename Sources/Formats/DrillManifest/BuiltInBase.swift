@@ -1,19 +1,19 @@
 import Foundation
 import StrictYAML
 
-/// A lab that comes with the program, which a manifest names under `base` and adds to.
+/// A lab that comes with the program; a manifest chooses it under `base` and extends it.
 package struct BuiltInBase: Sendable {
     /// The base with one machine; the base with three machines uses its files too.
     package static let oneNode = "one-node"
     package static let threeNodes = "three-nodes"
-    /// The names of the machines of each.
+    /// The machine names of each base.
     package static let machines = [oneNode: ["pi1"], threeNodes: ["pi1", "pi2", "pi3"]]
-    /// Where the nodes have the volumes of claims.
+    /// The folder in which the nodes keep the volumes of PersistentVolumeClaims.
     package static let volumes = "/mnt/volumes"
-    /// The host's folder with its files, and with those of `cluster`, which it shares.
+    /// The folder on the host with the files of the bases and of the `cluster` profile, whose files they share.
     package static var fixtures: String { "\(Installation.folder)/Fixtures" }
 
-    /// The keys that only the base has: its checkpoint is the same for every project.
+    /// The keys that a manifest with a base may not set, because the base's checkpoint is the same for every project.
     private static let reserved = ["image", "ansible"]
 
     package let name: String
@@ -34,10 +34,10 @@ package struct BuiltInBase: Sendable {
             .anyMapping()
     }
 
-    /// Its value for a key of a manifest.
+    /// The base's value for a manifest key.
     subscript(key: String) -> YAMLNode? { key == "image" ? cluster[key] : own[key] ?? common[key] }
 
-    /// Its machines, with a manifest's entries in place of its own.
+    /// The base's machines, where a manifest's entry replaces the machine of the same name.
     func machines(replacedBy node: YAMLNode?, schema: ProfileManifest.Version) throws
         -> [ProfileManifest.MachineEntry]
     {
@@ -57,7 +57,7 @@ package struct BuiltInBase: Sendable {
         return usual.map { one in written.first { $0.name == one.name } ?? one }
     }
 
-    /// Its tools; a bare name stands for `cluster`'s entry.
+    /// The base's tools; an item that is only a name refers to that tool of the `cluster` profile.
     func tools() throws -> [ProfileManifest.Tool] {
         let shared = try cluster.require("tools").list().map(ProfileManifest.Tool.init)
         return try common.require("tools").list().flatMap { node in

@@ -3,7 +3,7 @@ import Runbooks
 public import StrictYAML
 
 extension ProfileManifest {
-    /// How production takes an edit of some of the profile's files (docs/changes-reference.md).
+    /// How an edit of certain files of the profile is applied to production (docs/changes-reference.md).
     public struct ChangeEntry: Sendable {
         /// A harmless edit, which `drillctl bench` times.
         public struct Example: Sendable {
@@ -18,13 +18,13 @@ extension ProfileManifest {
 
         /// What is done, in a few words.
         public let name: String
-        /// The steps that do it, as under `provision`.
+        /// The steps that apply the edit, written like those under `provision`.
         public let apply: [YAMLNode]
-        /// The probes that can tell soonest whether it did harm.
+        /// The probes that show soonest whether the edit did harm.
         public let probes: [String]
         /// The command that prints the log lines which explain a failure.
         public let logs: YAMLNode?
-        /// How long a store may go without acknowledging a write meanwhile.
+        /// How long a store may go without acknowledging a write while the edit is applied.
         public let outage: Duration
         /// An edit to time.
         public let example: Example?
@@ -51,7 +51,7 @@ extension ProfileManifest {
             }
         }
 
-        /// Whether it is about a file, whose path is relative to the profile's files.
+        /// Whether one of the entry's `paths` matches a path that is relative to the profile's files.
         public func covers(_ path: String) -> Bool { paths.contains { Glob.matches($0, path) } }
     }
 }

@@ -1,7 +1,7 @@
 public import Foundation
 
 extension Checkout {
-    /// The profile that is meant where none is named or chosen.
+    /// The profile to use when none is named or chosen.
     public static let defaultProfile = "lab"
 
     /// The file in which `drillctl use` remembers a choice; git ignores it.
@@ -32,7 +32,7 @@ extension Checkout {
 
     /// The profile that DRILL_PROFILE names, else the one that was remembered, else ``defaultProfile``.
     ///
-    /// A user's own repository does not have that one, so there the first of its profiles is meant.
+    /// A user's own repository has no default profile, so its first profile is used instead.
     public func chosenProfile(environment: [String: String] = ProcessInfo.processInfo.environment) -> String {
         let remembered = try? String(contentsOfFile: choiceFile, encoding: .utf8)
         return [environment["DRILL_PROFILE"], remembered?.trimmingCharacters(in: .whitespacesAndNewlines)]
@@ -40,7 +40,7 @@ extension Checkout {
             ?? Self.defaultProfile
     }
 
-    /// Remembers a profile as the one that is meant where none is named; nil forgets the choice.
+    /// Remembers the profile to use when none is named; nil forgets the choice.
     public func remember(profile name: String?) throws {
         guard let name else {
             guard FileManager.default.fileExists(atPath: choiceFile) else { return }

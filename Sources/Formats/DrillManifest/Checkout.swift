@@ -18,7 +18,7 @@ public struct Checkout: Sendable {
     /// For an example that was chosen from a clone of this package, the top folder of that clone.
     var enclosingClone: String?
 
-    /// Finds the project that `folder` is in or that its repository names, or takes the one that DRILL_ROOT names.
+    /// Finds the project: the one in DRILL_ROOT, else the one that contains `folder` or that its repository links to.
     ///
     /// - Throws: ``DrillError`` if there is none.
     public init(
@@ -70,13 +70,13 @@ public struct Checkout: Sendable {
         return path == Installation.share ? .installation : .sources
     }
 
-    /// Whether this program is built from its sources; an installed one is not, also where it drills a clone of them.
+    /// Whether this program was built from this checkout; never true for an installed program.
     package var isSourceOfThisProgram: Bool { kind == .sources && Installation.share == nil }
 
     /// The path of RECOVERY_MAP.md.
     public var recoveryMap: String { "\(path)/RECOVERY_MAP.md" }
 
-    /// The folder that gets `evidence/`: the project's own, unless that is an example's or an installation's.
+    /// The folder for `evidence/`: the project, the clone around an example, or an installation's XDG state folder.
     package var stateFolder: String {
         guard kind == .installation else { return enclosingClone ?? path }
         let variables = Settings.current.variables
@@ -84,7 +84,7 @@ public struct Checkout: Sendable {
         return "\(state)/recovery-drills"
     }
 
-    /// The folders whose files are compiled or played, and so decide what a drill shows.
+    /// The folders whose files are compiled or run by Ansible, and so decide the result of a drill.
     package var drilledFolders: [String] {
         kind == .repository ? ["."] : ["Sources", "Drills", "Fixtures", "Ansible"]
     }

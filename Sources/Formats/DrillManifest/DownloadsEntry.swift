@@ -2,11 +2,11 @@ import Foundation
 public import StrictYAML
 
 extension ProfileManifest {
-    /// What the lab may download from while it is provisioned, and what also during drills (docs/downloads.md).
+    /// The hosts that the lab may download from during provisioning and during drills (docs/downloads.md).
     public struct DownloadsEntry: Sendable {
         /// One item of `hosts` or `mirrors`.
         public struct Source: Sendable {
-            /// A name in small letters, in which `*` stands for any part, or a mirror's IPv4 address.
+            /// A lowercase host name, in which `*` is a wildcard, or a mirror's IPv4 address.
             public let host: String
             /// The ports that may be reached there.
             public let ports: [Int]
@@ -14,7 +14,7 @@ extension ProfileManifest {
             public let node: YAMLNode
         }
 
-        /// The name by which a sandbox means the loopback of the host that runs it.
+        /// The name under which a sandbox reaches the loopback of its host.
         public static let hostLoopback = "host.internal"
         /// The ports of a source that names none.
         public static let defaultPorts = [80, 443]
@@ -23,10 +23,10 @@ extension ProfileManifest {
         public let hosts: [Source]
         /// The servers that may also be at a private or loopback address.
         public let mirrors: [Source]
-        /// Those of ``hosts`` that stay reachable when the lab is built.
+        /// The ``hosts`` that stay reachable after the lab is built.
         package let duringDrills: [Source]
 
-        /// What is left of it during drills; nil if nothing.
+        /// This entry reduced to the hosts that stay reachable during drills; nil if there are none.
         package var forDrills: DownloadsEntry? {
             duringDrills.isEmpty ? nil : DownloadsEntry(duringDrills: duringDrills)
         }
@@ -51,7 +51,7 @@ extension ProfileManifest {
             }
             duringDrills = try items("duringDrills").flatMap { try Self.hosts($0, schema: schema) }
             hosts = try items("hosts").flatMap { try Self.hosts($0, schema: schema) } + duringDrills
-            // The image has come from these servers, so one that is private is as good as a listed mirror.
+            // The image was built from these servers, so they count as mirrors and may have private addresses.
             let apt = (items("hosts") + items("duringDrills")).filter(isApt)
             mirrors =
                 try items("mirrors").map(Self.mirror)
@@ -60,7 +60,7 @@ extension ProfileManifest {
                         Source(host: $0.host, ports: $0.port.map { [$0] } ?? Self.defaultPorts, node: node)
                     }
                 }
-            // What this host's apt uses is no mistake of the manifest's, and the proxy refuses it.
+            // A production server in this host's apt sources is not the manifest's mistake, and the proxy refuses it.
             for source in hosts + mirrors where !isApt(source.node) {
                 for name in production.names where Self.matches(name, source.host) {
                     throw source.node.error(
@@ -69,7 +69,7 @@ extension ProfileManifest {
             }
         }
 
-        /// Whether a name is among those that a name with wildcards stands for.
+        /// Whether a name matches a pattern with wildcards, such as `*.docker.io`.
         package static func matches(_ pattern: String, _ name: String) -> Bool {
             fnmatch(
                 pattern.lowercased().trimmingCharacters(in: CharacterSet(charactersIn: ". ")),
@@ -90,7 +90,7 @@ extension ProfileManifest {
             return "^\(parts.joined())$"
         }
 
-        /// The one host that an item names, or those of a set, whose name has no dot.
+        /// The host that an item names, or all hosts of a ``HostSet`` if the item has no dot, such as `github`.
         private static func hosts(_ node: YAMLNode, schema: Version) throws -> [Source] {
             let host = try node.string(
                 matching: /(?![0-9.]+$)[A-Za-z0-9*_-]+(?:\.[A-Za-z0-9*_-]+)*/,

@@ -47,7 +47,7 @@ extension ProfileManifest {
         public let prepare: [YAMLNode]
         /// The actions that are the fault.
         public let inject: [YAMLNode]
-        /// The probes that see it, besides those of its components.
+        /// The probes that detect the fault, in addition to those that the fault's components bring.
         public let confirm: [YAMLNode]
         /// The probes that must hold after the recovery, besides the profile's.
         public let expect: [YAMLNode]
@@ -55,7 +55,7 @@ extension ProfileManifest {
         public let needs: [YAMLNode]
         /// The stores that must take a write after the fault, before the section begins.
         public let keepsWorking: Set<String>
-        /// The stores whose writes since the backup may be gone; without a backup, those that a replica lacks.
+        /// The stores that may lose the writes since the backup or, without a backup, the writes that a replica lacks.
         public let allowedLoss: Set<String>
         /// The stores whose writes between the fault and the restore may be gone.
         package let discards: Set<String>
@@ -63,11 +63,11 @@ extension ProfileManifest {
         package let mayDiffer: [String]
         /// Words that a step of the section must print.
         public let mustReport: String?
-        /// How the lab recovers without the section.
+        /// How the lab recovers by itself, without the runbook section.
         public let healsItself: String?
-        /// The files of production that its section restores, by their names in the sandbox.
+        /// The production backups that the runbook section restores, keyed by their names in the sandbox.
         package let realBackups: [YAMLMapping.Entry]
-        /// What bears on its bad night.
+        /// The settings for the case's bad night.
         package let night: NightTerms
 
         init(_ node: YAMLNode, of drill: YAMLMapping, stores: [String]) throws {

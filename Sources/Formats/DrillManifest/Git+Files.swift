@@ -4,7 +4,7 @@ extension Git {
     /// A file, link or submodule of a commit.
     package typealias File = (path: String, mode: Substring, id: String)
 
-    /// The files of a commit in the folder, or only those at some places there.
+    /// The files that a commit has in the folder, limited to the paths in `places` if any are given.
     package func files(at commit: String, in places: [String] = []) throws(Failure) -> [File] {
         try entries(["ls-tree", "-r", "-z", commit, "--"] + places).compactMap { entry in
             // MODE TYPE ID<tab>PATH
@@ -15,10 +15,10 @@ extension Git {
         }
     }
 
-    /// What HEAD has for those unedited files at some places whose bytes on the disk differ; empty without a commit.
+    /// HEAD's content of each unedited file under `places` whose bytes on disk differ from it; empty without a commit.
     ///
-    /// Git converts line endings and runs filters, such as that of LFS. The gate sees only what is stored, so evidence
-    /// must name that.
+    /// Git converts line endings and runs filters, such as that of LFS. The gate sees only the stored content, so evidence
+    /// must refer to that content.
     package func storedContents(at places: [String]) -> [String: Data] {
         guard !places.isEmpty, let all = try? files(at: "HEAD", in: places),
             let edited = try? entries([
@@ -26,7 +26,7 @@ extension Git {
             ]),
             let marks = try? entries(["ls-files", "-v", "-z"])
         else { return [:] }
-        // Git overlooks the edits of a file with another mark.
+        // Git does not see edits to a file marked assume-unchanged or skip-worktree. `H` means neither mark.
         let unedited = Set(marks.filter { $0.hasPrefix("H ") }.map { String($0.dropFirst(2)) }).subtracting(
             edited)
         let own = all.filter {

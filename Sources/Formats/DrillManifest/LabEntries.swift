@@ -9,7 +9,7 @@ extension ProfileManifest {
         public let names: [String]
         /// How often it takes its backups.
         public let backupEvery: Duration?
-        /// Its Ansible inventory, relative to the profile's files, of which `drillctl init` makes the sandbox's.
+        /// Production's Ansible inventory, relative to the profile's files; `drillctl init` derives the sandbox's from it.
         public let inventory: String?
 
         init(_ node: YAMLNode) throws {
@@ -25,11 +25,11 @@ extension ProfileManifest {
     public struct MachineEntry: Sendable {
         /// Its host name.
         public let name: String
-        /// Further names that lead to it; one that begins with `*.` stands for all names below the rest.
+        /// Further names of the machine; `*.example.org` stands for all names below `example.org`.
         public let aliases: [String]
-        /// The addresses in production for which its own is put into the files that a sandbox gets.
+        /// The production addresses that are replaced by this machine's address in the files that a sandbox gets.
         public let replaces: [String]
-        /// Its processors, as a VM.
+        /// The number of processors that the machine has as a VM.
         public let cpus: Int
         /// Its memory in mebibytes.
         public let memoryMB: Int
@@ -91,7 +91,7 @@ extension ProfileManifest {
         public var user = "pi"
         /// Further users with the same key and rights, as whom an inventory logs in.
         package var furtherUsers: [String] = []
-        /// All who log in.
+        /// All users who can log in.
         package var users: [String] { [user] + furtherUsers }
         /// Debian's packages, beyond those that every machine has.
         public var packages: [String] = []
@@ -141,13 +141,13 @@ extension ProfileManifest {
         public let version: String
         /// Who gets it.
         public let users: Set<User>
-        /// Whether only the gate `Plan` gets it, so that drills also run if it cannot be downloaded.
+        /// Whether the tool is only for the gate `Plan`, so that drills still run if it cannot be downloaded.
         package let isForPlans: Bool
         /// The programs to take from it; nil for all.
         public let programs: [String]?
         /// Where it comes from on arm64, if not from conda-forge.
         public let arm64: Release?
-        /// The packages that it needs, each as `NAME=VERSION`; with any, machines get all of it in `/opt/NAME`.
+        /// The packages that the tool needs, as `NAME=VERSION`; with any, machines get the whole tool in `/opt/NAME`.
         package let libraries: [String]
         /// Where it is named, for errors.
         public let node: YAMLNode
@@ -179,7 +179,7 @@ extension ProfileManifest {
 
     /// The operator's side of the sandbox.
     public struct OperatorSide: Sendable {
-        /// The variables of every command there.
+        /// The environment variables of every command of the operator.
         public var environment: [String: String] = [:]
         /// The lab's certificate authority, inside the sandbox.
         public var authority: String?

@@ -2,7 +2,7 @@ import Runbooks
 import StrictYAML
 
 extension LabFacts {
-    /// Adds what a manifest says; a file with a `runbook` key alone says nothing.
+    /// Adds the facts from a manifest; a file with only a `runbook` key adds none.
     mutating func read(_ manifest: YAMLMapping, in folder: String) throws {
         guard let number = try manifest["schema"]?.int(),
             let schema = ProfileManifest.Version(rawValue: number)

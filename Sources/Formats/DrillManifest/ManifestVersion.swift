@@ -3,21 +3,20 @@ package import Runbooks
 extension ProfileManifest {
     /// A manifest's `schema`, and every way in which the schemas differ (docs/upgrade.md has the same table).
     ///
-    /// A correction of a wrong verdict applies to all of them. A rule that could also fail a case which rightly passed
-    /// belongs to the newer one, and under the older one a run only notes what that rule would say.
+    /// A fix for a wrong verdict applies to all schemas. A rule that could also fail a case which rightly passed belongs to
+    /// a newer schema. Under older schemas, a run only notes what that rule would say.
     package enum Version: Int, Sendable, Comparable {
-        /// The first.
         case one = 1
         /// Machines are stock servers.
         case two
         /// The engine surveys the lab itself.
         case three
-        /// What was not seen is not fine. This is what `drillctl init` writes.
+        /// A case cannot pass on what was not observed; `drillctl init` writes this schema.
         case four
 
         package static func < (older: Self, newer: Self) -> Bool { older.rawValue < newer.rawValue }
 
-        /// Whether a pass needs all that the fault and the section destroyed to be shown back or declared.
+        /// Whether a case passes only if all that the fault and the section destroyed is seen restored, or is declared.
         package var accountsForDamage: Bool { self >= .four }
 
         /// Whether an applied change must keep all data, its backups and the login, and survive a boot.
@@ -38,13 +37,13 @@ extension ProfileManifest {
         /// Wildcards among `aliases`, sets of hosts and `duringDrills` come with it.
         package var hasResolver: Bool { self != .one }
 
-        /// Whether a container machine is held to `image.disk`.
+        /// Whether the disk space of a container machine is limited to `image.disk`.
         package var boundsMachines: Bool { self != .one }
 
-        /// Whether a folder with a `galaxy.yml` is that collection to the plays, in place of a release of it.
+        /// Whether the plays use a folder with a `galaxy.yml` as that collection, instead of a released version.
         package var findsOwnCollections: Bool { self != .one }
 
-        /// Whether a single address of `production.networks` that no machine replaces is replaced in the plays' files too.
+        /// Whether single addresses in `production.networks` that no machine replaces are also replaced in plays' files.
         package var replacesSpareAddresses: Bool { self != .one }
 
         /// Whether verdicts are bound to the clones that `provision` seeds, and `~/lab/clones` has their files.
@@ -56,7 +55,7 @@ extension ProfileManifest {
         /// Whether a `confirm` that still holds after the recovery fails the case, whatever the probes could have seen.
         package var faultMustBeGone: Bool { self != .one }
 
-        /// Whether a unit or container that kept dying even before the fault makes a case unproven.
+        /// Whether a case is unproven if a unit or container was in a crash loop even before the fault.
         package var mustBeginCalm: Bool { self != .one }
 
         /// Whether the files that are not in the checkpoint's key are empty while plays run.
@@ -70,7 +69,7 @@ extension ProfileManifest {
         /// Whether sshd has Debian's own settings: logins go through PAM, and there are three host keys.
         package var hasStockSSHServer: Bool { self >= .three }
 
-        /// Whether a container machine gets cgroup controllers and is held to its `memory`, if the host allows that.
+        /// Whether a container machine gets cgroup controllers and is limited to its `memory`, if the host allows that.
         package var limitsContainers: Bool { self >= .three }
 
         /// The least weight of a finding of `runbook check` that stops a run.
@@ -83,7 +82,7 @@ extension ProfileManifest {
             }
         }
 
-        /// The first schema under which a finding of some weight stops a run.
+        /// The oldest schema under which a finding of this weight stops a run.
         package static func first(refusing weight: RunbookFinding.Weight) -> Version {
             [.one, .two, .three].first { $0.stoppingWeight <= weight } ?? .four
         }
@@ -109,7 +108,7 @@ extension ProfileManifest {
 }
 
 extension ProfileManifest {
-    /// The released form of a manifest's `schema`; it gets no new case, since programs may switch over it.
+    /// A manifest's `schema` in the public API; it gets no new case, since programs may switch over it.
     public enum Schema: Int, Sendable, CaseIterable {
         /// The first.
         case one = 1
@@ -117,6 +116,6 @@ extension ProfileManifest {
         case two
     }
 
-    /// Whether it has the first schema or a later one.
+    /// Whether the manifest has the first schema or a later one.
     public var schema: Schema { version == .one ? .one : .two }
 }

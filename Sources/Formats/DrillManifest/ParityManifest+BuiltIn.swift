@@ -1,4 +1,4 @@
-/// The stand-ins that a key of the manifest brings. Verdicts name them although `parity.yml` need not.
+/// Stand-ins that come with a manifest key, such as `buckets`; verdicts name them even if `parity.yml` does not.
 extension ParityManifest.Component {
     package static let buckets = builtIn(
         "buckets", prod: "your off-site storage", here: "MinIO in the sandbox", version: "2025.01.20",
@@ -22,7 +22,7 @@ extension ParityManifest.Component {
             "that only one node writes to a volume",
         ])
 
-    /// The one with this name, if it is built in.
+    /// The built-in component with this name, if there is one.
     package static func builtIn(named name: String) -> Self? {
         [buckets, postgres, movingVolumes].first { $0.component == name }
     }

@@ -1,7 +1,7 @@
 package import Runbooks
 package import StrictYAML
 
-/// What prod has and what a profile has in its place: `parity.yml`.
+/// A profile's `parity.yml`: the parts of production, and what the lab has in place of each.
 ///
 /// A substitution or an absence is declared with its reason and with what it cannot show. Undeclared drift makes a
 /// case unproven.
@@ -20,15 +20,14 @@ package struct ParityManifest: Sendable {
 
         /// The counterpart in the lab, and the command that prints its version in a guest.
         package struct Counterpart: Sendable {
-            /// Its name.
             package let name: String
             /// The version that the profile declares.
             package let version: String
-            /// The version that prod is declared to have instead.
+            /// The version declared for production, if it differs.
             package let prodVersion: String?
             /// A shell command, run as root in a guest, that prints the version.
             package let observe: String?
-            /// The machines it is observed on; all when absent.
+            /// The machines on which `observe` runs; nil for all.
             package let on: [String]?
         }
 
@@ -36,22 +35,21 @@ package struct ParityManifest: Sendable {
         package let component: String
         /// What prod has.
         package let prod: String
-        /// How the counterpart relates to it.
+        /// How the counterpart relates to production's part.
         package let kind: Kind
-        /// The counterpart, if there is one.
         package let here: Counterpart?
-        /// Why it is not the same.
+        /// Why the counterpart differs from production's part.
         package let reason: String?
         /// What a drill with the counterpart cannot show.
         package let cannotShow: [String]?
-        /// Patterns of the objects and fields of Kubernetes that the counterpart ignores, by what they stand for.
+        /// Patterns for the Kubernetes objects and fields that the counterpart ignores, keyed by a description.
         package let ignores: [String: [String]]
         /// The change classes for which a stand-in counts only if the gate's policy grants it.
         package let changeClasses: Set<ChangeClass>
-        /// The kinds of fault, as patterns, that no stand-in for it can represent.
+        /// Patterns for the kinds of fault that no stand-in for this part can represent.
         package let cannotRepresent: [String]
 
-        /// What the lab has in its place, as a verdict names it; nil if nothing.
+        /// The counterpart's name and version, as a verdict shows them; nil if there is no counterpart.
         package var standIn: String? { here.map { "\($0.name) \($0.version)" } }
     }
 

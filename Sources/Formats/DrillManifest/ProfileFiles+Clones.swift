@@ -4,23 +4,23 @@ package import StrictYAML
 extension ProfileFiles {
     /// A seeded clone on this host.
     package struct Clone: Sendable {
-        /// What evidence has in place of the content of a clone that differs from its commit.
+        /// The value that evidence records as ``content`` when a clone differs from its commit.
         package static let edited = "edited"
 
         package let seed: SeededClone
-        /// Its files, with their edits.
+        /// The clone's files, including uncommitted edits.
         package let tree: WorkingTree
-        /// Git's id of these files when they were listed; nil if they were not those of a commit.
+        /// Git's tree id at the time the files were listed; nil if they differed from HEAD.
         fileprivate let listed: String?
 
-        /// Git's id of its files, which verdicts are bound to, or ``edited``.
+        /// Git's tree id of the clone, which verdicts are bound to, or ``edited``.
         ///
         /// A commit while the lab was being built is an edit too: nobody can tell which files the lab got.
         package var content: String {
             WorkingTree.committedContent(of: tree.folder).flatMap { $0 == listed ? $0 : nil } ?? Self.edited
         }
 
-        /// The path in the clone of a file that is named as `~/lab` has it; nil if it is not the clone's.
+        /// Turns a path in `~/lab` into one in the clone, `clones/app/a.yml` into `a.yml`; nil if it is outside the clone.
         package func ownPath(of path: String) -> String? {
             guard path == seed.place || path.hasPrefix(seed.place + "/") else { return nil }
             return String(path.dropFirst(seed.place.count + 1))
@@ -30,8 +30,8 @@ extension ProfileFiles {
     /// The same files with the clones that their manifest seeds.
     ///
     /// - Parameters:
-    ///   - original: If the files are a copy, their original folder, beside which the clones are.
-    ///   - copies: By a clone's name, a folder to take in its place.
+    ///   - original: If the files are a copy, their original folder, from which the paths of the clones start.
+    ///   - copies: Folders to use instead of clones, keyed by the clone's name.
     /// - Throws: `YAMLError` for a clone that is not there.
     package func withClones(of manifest: ProfileManifest, original: String?, copies: [String: String]) throws
         -> ProfileFiles
@@ -58,20 +58,20 @@ extension ProfileFiles {
         return files
     }
 
-    /// The files that are no clone's.
+    /// The paths of the profile's files, without those of the clones.
     package var ownPaths: [String] {
         tree?.paths ?? (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
     }
 
-    /// The files of all clones, as `~/lab` has them.
+    /// The paths of all clones' files, relative to `~/lab`.
     package var pathsOfClones: [String] {
         clones.flatMap { clone in clone.tree.paths.map { "\(clone.seed.place)/\($0)" } }
     }
 
-    /// The clone that has a file or folder, which is named as `~/lab` has it.
+    /// The clone that contains a path, which is relative to `~/lab`.
     package func clone(having path: String) -> Clone? { clones.first { $0.ownPath(of: path) != nil } }
 
-    /// The path that a node names among its own files or those of a clone.
+    /// The path that a node names, checked against the profile's own files and those of the clones.
     package func pathInLab(_ node: YAMLNode) throws -> String {
         let written = try node.string()
         guard clone(having: written) != nil else { return try path(node) }
@@ -89,13 +89,13 @@ extension ProfileFiles {
 }
 
 extension WorkingTree {
-    /// Git's id of the files of a repository's HEAD; nil if its working tree differs from them, or may.
+    /// Git's tree id of a repository's HEAD; nil if the working tree differs from HEAD or might differ.
     package static func committedContent(of top: String) -> String? {
         let status = [
             "--no-optional-locks", "status", "--porcelain", "--untracked-files=all",
             "--ignore-submodules=none",
         ]
-        // `status` overlooks a file that is marked, for which `-v` prints an `S` or a small letter.
+        // `status` skips files marked skip-worktree (`S` in `ls-files -v`) or assume-unchanged (a lowercase letter).
         guard (try? git(status, in: top)) == "", let marks = try? git(["ls-files", "-v"], in: top),
             marks.split(separator: "\n").allSatisfy({ $0.hasPrefix("H") })
         else { return nil }

@@ -2,7 +2,7 @@ import Foundation
 public import Runbooks
 public import StrictYAML
 
-/// The files of a profile, among which every file that its manifest names must be: its folder, or its `root`.
+/// The files in a profile's folder or under its `root`; the manifest may name no file outside them.
 ///
 /// A verdict is bound to this folder, so a file outside it could change without outdating anything.
 public struct ProfileFiles: Sendable {
@@ -14,13 +14,13 @@ public struct ProfileFiles: Sendable {
 
     /// The other repositories that its manifest seeds, once ``withClones(of:original:copies:)`` has found them.
     package internal(set) var clones: [Clone] = []
-    /// Whether these are all other repositories that its steps may use.
+    /// Whether ``clones`` lists every other repository that the profile's steps may use.
     package internal(set) var bindsClones = false
 
     /// Names a profile's folder.
     public init(folder: String) { self.folder = folder }
 
-    /// The files of the profile in a folder, which may begin further up if it is in a user's own repository.
+    /// Finds the files of the profile in `folder`; in a user's own repository, `root` may name the top folder instead.
     init(ofProfile folder: String, root: YAMLNode?) throws {
         let own = URL(filePath: folder).standardizedFileURL
         guard own.deletingLastPathComponent().lastPathComponent == "drills" else {
@@ -40,7 +40,7 @@ public struct ProfileFiles: Sendable {
     /// - Throws: `YAMLError` if it leaves the folder or does not exist, with the nearest name that does.
     public func path(_ node: YAMLNode) throws -> String {
         let written = try node.string()
-        // It is listed among the manifest's other TODOs, and stops a run as they do.
+        // Such a value is reported with the manifest's other TODOs, and stops a run as they do.
         return written.hasPrefix("TODO:") ? written : try path(written, at: node, followsLinks: tree != nil)
     }
 

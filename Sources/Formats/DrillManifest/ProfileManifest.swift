@@ -17,7 +17,7 @@ public struct ProfileManifest: Sendable {
         "gates", "changes", "logs", "data",
     ]
 
-    /// The rules by which it is read and judged.
+    /// The schema, which decides how the manifest is read and how its drills are judged.
     package let version: Version
     /// The folder that holds the manifest, `parity.yml` and `tools.lock`.
     public let folder: String
@@ -49,7 +49,7 @@ public struct ProfileManifest: Sendable {
     public let afterBoot: [YAMLNode]
     /// The operator's side.
     public let operatorSide: OperatorSide
-    /// The runbook and what stands beside it.
+    /// The settings under the key `runbook`.
     public let runbook: RunbookSettings
     /// Whether there is a runbook; without one, ``runbook`` has its defaults.
     package let hasRunbook: Bool
@@ -75,15 +75,15 @@ public struct ProfileManifest: Sendable {
     public let drills: [DrillEntry]
     /// The fidelity gates, by name; each decodes its own keys.
     public let gates: [YAMLMapping.Entry]
-    /// How production takes an edit of a file, in the file's order.
+    /// How edits of files are applied to production, in the manifest's order.
     public let changes: [ChangeEntry]
-    /// The keys that decide what a provisioned lab is, without comments and layout; the others may change freely.
+    /// The text of the keys that define a provisioned lab, without comments and layout; other keys may change freely.
     public let provisioningKeys: String
-    /// Those of them that decide what the machines and the operator's side are before any step.
+    /// The text of the keys that define the machines and the operator's side before any step runs.
     package let machineKeys: String
     /// The values that begin with `TODO`: `drillctl init` has left them to be filled in.
     public let unfinished: [YAMLError]
-    /// All of it, as it was read.
+    /// The whole manifest as it was read.
     package let document: YAMLNode
 
     /// Reads the manifest in a profile's folder; `name` is what errors call the file.

@@ -3,10 +3,10 @@ import StrictYAML
 
 /// The file by which a seeded clone names the project that drills it.
 ///
-/// It is read from the clone's base, so that a change cannot choose another project. Until the base has it, the working
-/// tree's file serves all commands but the gate, which reads it by itself.
+/// It is read from the clone's default branch, so that a change cannot choose another project. Until that branch has it, the
+/// working tree's file is used. The gate does not use this fallback: it reads the file itself.
 package enum ProjectLink {
-    /// Its path in the clone.
+    /// The file's path in the clone.
     package static let file = ".gate/project.yml"
 
     /// What to do in a folder that belongs to no project.
@@ -21,7 +21,7 @@ package enum ProjectLink {
 
     /// The project that a folder names; nil if it has no such file.
     ///
-    /// - Parameter isProject: Whether the folder has profiles of its own, which a link outside the base does not hide.
+    /// - Parameter isProject: Whether the folder has its own profiles; if so, only a link on the default branch counts.
     static func project(namedIn folder: String, isProject: Bool) throws -> String? {
         guard let written = try? String(contentsOfFile: "\(folder)/\(file)", encoding: .utf8) else {
             return nil

@@ -3,23 +3,23 @@ package import StrictYAML
 
 /// Another repository of the lab, which a `git` step of `provision` or `gitops.repositories` names.
 ///
-/// The engine reads these from a working tree and the gate from a commit, so both ask this type.
+/// The engine reads clones from a working tree and the gate from a commit, so both use this type.
 package struct SeededClone: Sendable {
-    /// The `from` of its first step.
+    /// The `from` of the first step that names the clone.
     package let node: YAMLNode
-    /// Its path as the manifest has it.
+    /// The clone's path as written in the manifest.
     package let from: String
-    /// The name of its folder.
+    /// The name of the clone's folder.
     package let name: String
 
-    /// The folder under which `~/lab`, `changes` and the gate's rules have its files.
+    /// The folder of the clone's files, `clones/NAME`, as used in `~/lab`, in `changes` and in the gate's rules.
     package var place: String { Self.place(of: name) }
 
     package static func place(of name: String) -> String { "clones/\(name)" }
 
     /// The clones of a manifest; none if its schema does not bind verdicts to them.
     ///
-    /// - Parameter paths: The profile's own files. A folder with some of them is no other repository.
+    /// - Parameter paths: The profile's own files. A folder that contains some of them is not a clone.
     package static func all(in manifest: YAMLNode, among paths: [String]) throws(YAMLError) -> [SeededClone] {
         let keys = try manifest.anyMapping()
         guard try ProfileManifest.Version(rawValue: keys.require("schema").int())?.bindsClones == true else {
@@ -53,9 +53,9 @@ package struct SeededClone: Sendable {
         return parts.isEmpty || paths.contains { $0.hasPrefix(parts.joined(separator: "/") + "/") }
     }
 
-    /// The folder of the repository that a written path means.
+    /// Resolves the path of a repository, as written in a file, from the folder `other`.
     ///
-    /// A worktree can be anywhere, so a path that leads nowhere from it is taken from the main worktree.
+    /// A worktree can be anywhere, so a path that does not exist from there is resolved from the main worktree.
     package static func repository(_ written: String, from other: String) -> String {
         let path = folder(written, from: other)
         let git = Git(in: other)
@@ -65,7 +65,7 @@ package struct SeededClone: Sendable {
         return folder(written, from: "\(main)/\(below)")
     }
 
-    /// The folder with its files: the worktree that the user is in, if that is one of this clone's.
+    /// The folder to read the clone from; if the user is inside one of the clone's worktrees, it is that worktree.
     func worktree(from other: String) -> String {
         let path = Self.repository(from, from: other)
         let all = Git(in: path).worktrees
@@ -77,7 +77,7 @@ package struct SeededClone: Sendable {
         return here
     }
 
-    /// The host's folder that a written path means; it may begin with `~`, or be relative to another folder.
+    /// Resolves a path to a folder on the host; the path may begin with `~` or be relative to `other`.
     package static func folder(_ written: String, from other: String) -> String {
         let path = NSString(string: written).expandingTildeInPath
         return (path.hasPrefix("/") ? URL(filePath: path) : URL(filePath: other).appending(path: path))

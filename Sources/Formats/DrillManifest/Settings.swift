@@ -2,12 +2,12 @@ import Foundation
 
 /// What the operator has asked of this process; docs/commands.md explains each variable.
 ///
-/// A command starts from ``current``, and puts its flags over it. An empty variable counts as one that is not set.
+/// A command starts from ``current`` and overrides it with its flags. An empty variable counts as not set.
 package struct Settings: Sendable {
     /// The settings in this process's environment.
     package static let current = Settings(variables: ProcessInfo.processInfo.environment)
 
-    /// All variables, for the parts that find their own folders and keys in them.
+    /// All environment variables, for code that looks up its own folders and keys.
     package let variables: [String: String]
     /// The profile; nil for the one that the project has remembered.
     package var profile: String?
@@ -15,13 +15,13 @@ package struct Settings: Sendable {
     package var provider: String?
     /// The runbook that is drilled in place of the profile's own.
     package let runbook: String?
-    /// Whether a lab whose case did not pass is held.
+    /// Whether a lab is kept running after its case did not pass.
     package var holdsFailedLabs: Bool
     /// The game day that runs belong to.
     package var gameDay: String?
     /// The folder that gets a recording of each case, for the tests of the judges.
     package var recordings: String?
-    /// Whether nobody is there to look at machines that are kept.
+    /// Whether this process runs in CI, where nobody can look at machines that are kept.
     package let isCI: Bool
     /// Whether a terminal may be coloured (no-color.org).
     package let allowsColor: Bool
@@ -36,7 +36,7 @@ package struct Settings: Sendable {
     package let chosenByMake: String?
     /// The file that gets the progress of `swift test`.
     package let progressFile: String?
-    /// The file that gets a run's name, for the script that started it: `latest` may soon be another run.
+    /// The file that gets the run's name, for the calling script, since `latest` may soon point to another run.
     package let runNote: String?
 
     package init(variables: [String: String]) {
@@ -57,7 +57,7 @@ package struct Settings: Sendable {
         runNote = value("DRILL_RUN_NOTE")
     }
 
-    /// These settings with the options `--profile` and `--provider` over them.
+    /// These settings, overridden by the options `--profile` and `--provider`.
     package func with(profile: String?, provider: String?) -> Settings {
         var settings = self
         settings.profile = profile ?? self.profile

@@ -7,13 +7,13 @@ extension ProfileManifest.Tool {
         public struct Download: Sendable, Equatable {
             /// A program, or a `.tgz`, `.tar.gz` or `.zip` that holds it.
             public let url: String
-            /// The makers' file with its SHA-256.
+            /// The URL of the makers' file with the download's SHA-256.
             public let checksum: String
             /// Where the program goes, as a path in a package of conda-forge.
             public let file: String
         }
 
-        /// One for each of the tool's programs.
+        /// One download for each of the tool's programs.
         public let downloads: [Download]
 
         init(_ node: YAMLNode, version: String, programs: [String]) throws {
@@ -22,7 +22,7 @@ extension ProfileManifest.Tool {
                 func filled(_ text: String) -> String {
                     text.replacing("{version}", with: version).replacing("{program}", with: program)
                 }
-                // The checksum is only as good as the way by which it comes.
+                // A checksum can be trusted only if it is fetched securely.
                 func address(_ key: String, url: String = "") throws -> String {
                     let node = try keys.require(key)
                     let text = filled(try node.string().replacing("{url}", with: url))

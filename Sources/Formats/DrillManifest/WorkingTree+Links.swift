@@ -1,9 +1,9 @@
 import Foundation
 
 extension WorkingTree {
-    /// Where a path below a folder leads once its links are followed; nil if it leaves the folder on its way, or loops.
+    /// Resolves the symbolic links in a path below a folder; nil if the path ever leaves the folder, or loops.
     ///
-    /// An absolute link counts as leaving, since it would leave any other clone.
+    /// An absolute link counts as leaving, since in any other clone it would point outside.
     package static func resolve(_ path: String, in folder: String) -> String? {
         var done = [Substring]()
         var left = Array(path.split(separator: "/").reversed())
@@ -28,7 +28,7 @@ extension WorkingTree {
     /// No sandbox gets such a link.
     package func leadsOutside(_ path: String) -> Bool { Self.resolve(path, in: folder) == nil }
 
-    /// The files that can be read at or below a path, also through links that stay inside, each by its own path.
+    /// The real paths of the files at or below a path, following the links that stay inside the tree.
     package func paths(following path: String) -> [String] {
         var seen: Set<String> = []
         func files(at place: String) -> [String] {

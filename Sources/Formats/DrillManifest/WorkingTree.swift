@@ -4,12 +4,12 @@ import Foundation
 package struct WorkingTree: Sendable {
     /// The folder on this host.
     package let folder: String
-    /// Its files and links, relative to it and sorted.
+    /// The files and links, sorted and relative to the folder.
     package private(set) var paths: [String]
-    /// Those of them that belong to submodules.
+    /// The paths that belong to submodules.
     package let ofSubmodules: Set<String>
 
-    /// Asks git.
+    /// Asks git for the files of a folder.
     ///
     /// - Throws: ``DrillError`` if the folder is in no git repository.
     package init(of folder: String) throws {
@@ -19,7 +19,7 @@ package struct WorkingTree: Sendable {
         // The index still lists a file that was deleted, and it lists a submodule as a folder.
         let types = all.map { (path: $0, type: Self.type(of: "\(folder)/\($0)")) }
         let links = types.filter { $0.type == .typeSymbolicLink }.map(\.path)
-        // It also lists the files of a folder that has become a link since.
+        // The index also still lists the files of a folder that was replaced by a link.
         paths = (types.filter { $0.type == .typeRegular }.map(\.path) + links)
             .filter { path in !links.contains { path.hasPrefix($0 + "/") } }.sorted()
         ofSubmodules = all.subtracting(own)
@@ -42,7 +42,7 @@ package struct WorkingTree: Sendable {
         (try? Self.git(["check-ignore", "--", path, "\(path)/"], in: folder)) != nil
     }
 
-    /// The same tree with only those of its files that are named.
+    /// The same tree, reduced to the named files.
     package func keeping(_ named: [String]) -> WorkingTree {
         var tree = self
         tree.paths = paths.filter(Set(named).contains)
@@ -61,7 +61,7 @@ package struct WorkingTree: Sendable {
         return (try? file.read(upToCount: mark.count)) == mark
     }
 
-    /// Copies the files into a folder, with links as links, and without those that lead outside.
+    /// Copies the files into a folder; links stay links, and links that lead outside are left out.
     ///
     /// The password of Ansible Vault never enters a sandbox, so an encrypted file arrives without variables.
     ///
@@ -105,7 +105,7 @@ package struct WorkingTree: Sendable {
         try Data(replaced.utf8).write(to: file)
     }
 
-    /// The host's path of a file that belongs to this clone alone, in git's own folder.
+    /// The path of a file in the `.git` folder, which belongs to this clone alone.
     package func privateFile(_ name: String) throws -> String {
         let folder = try Self.git(["rev-parse", "--absolute-git-dir"], in: folder)
         return "\(folder.trimmingCharacters(in: .newlines))/\(name)"
@@ -133,7 +133,7 @@ package struct WorkingTree: Sendable {
         try git(["ls-files", "-z"] + options, in: folder).split(separator: "\0").map(String.init)
     }
 
-    /// What git prints about a folder that must be in a repository.
+    /// Runs git in a folder that must be in a repository, and returns the output.
     static func git(_ arguments: [String], in folder: String) throws -> String {
         do throws(Git.Failure) {
             return String(decoding: try Git(in: folder).data(arguments), as: UTF8.self)

@@ -1,7 +1,7 @@
-/// One row for each database, volume and data folder of a lab: what would be lost with it, and what was proven.
+/// One row for each database, volume and data folder of a lab: how it is backed up, and whether a drill restored it.
 package struct DataTable: Sendable {
     package struct Row: Sendable, Equatable {
-        /// The worst first.
+        /// How safe the data is, from worst to best.
         package enum Standing: Comparable, Sendable {
             case notSaved, notKnown, onSameMachine, notRestored, restored
         }
@@ -20,9 +20,9 @@ package struct DataTable: Sendable {
     }
 
     package let profile: String
-    /// The worst first.
+    /// The rows, with the worst standing first.
     package let rows: [Row]
-    /// What has no row, or could not be seen, in sentences.
+    /// Sentences about data that has no row or could not be seen.
     package let remarks: [String]
 
     package init(profile: String, rows: [Row], remarks: [String]) {

@@ -6,7 +6,7 @@ package enum EvidenceJSON {
     static let line = encoder([])
     /// Indented, for files that people open.
     package static let pretty = encoder([.prettyPrinted])
-    /// Reads both.
+    /// Reads both the one-line and the indented form.
     static let decoder = JSONDecoder()
 
     private static func encoder(_ extra: JSONEncoder.OutputFormatting) -> JSONEncoder {

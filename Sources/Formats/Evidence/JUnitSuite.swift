@@ -2,7 +2,7 @@ import Foundation
 
 /// Some tests as a JUnit file, which every CI can show.
 package struct JUnitSuite {
-    /// Why a test has not passed; the raw value is its element.
+    /// Why a test has not passed; the raw value is the name of the XML element.
     package enum Outcome: String { case failure, error, skipped }
 
     private let name: String
@@ -12,7 +12,7 @@ package struct JUnitSuite {
 
     /// Adds a test; it has passed if `outcome` is nil.
     ///
-    /// - Parameter reasons: The first is the outcome's message, and all are its text.
+    /// - Parameter reasons: The first becomes the element's `message`, and all of them become its text.
     package mutating func add(
         _ test: String, of group: String, _ outcome: Outcome?, reasons: [String], seconds: Double? = nil,
         output: String? = nil

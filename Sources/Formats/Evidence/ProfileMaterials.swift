@@ -22,7 +22,7 @@ public struct ProfileMaterials: Sendable, Equatable {
     /// A manifest may name any file in its folder. `lab` keeps the narrower digest that its evidence has always had.
     public let coversWholeFolder: Bool
 
-    /// In a user's own repository, the folder at which the profile's files begin: its own, or the empty path of the top.
+    /// In a user's own repository, where the profile's files begin: the profile's folder, or "" for the top folder.
     public let root: String?
 
     /// Whether the profile is in a user's own repository, which holds neither the drills' sources nor the harness's.
@@ -49,7 +49,7 @@ public struct ProfileMaterials: Sendable, Equatable {
         root = coversRepository ? "" : folder
     }
 
-    /// A path of the manifest, relative to the project's top folder.
+    /// Makes a path that is written in the manifest relative to the project's top folder.
     public func path(_ written: String) -> String { root == "" ? written : "\(folder)/\(written)" }
 
     /// The digests of a profile in a user's own repository, from the regular files that its sandboxes see.
@@ -59,7 +59,7 @@ public struct ProfileMaterials: Sendable, Equatable {
         try digests(of: paths, links: [:], in: project, stored: [:])
     }
 
-    /// The same, given the targets of the profile's symbolic links, and what git stores for the files that it converts.
+    /// Like ``digests(of:in:)``, with the targets of symbolic links and git's stored content of converted files.
     package func digests(
         of paths: [String], links: [String: String], in project: String, stored: [String: Data]
     ) throws -> Digests {
@@ -85,7 +85,7 @@ public struct ProfileMaterials: Sendable, Equatable {
         try digests(ofProfile: folder, in: project, stored: [:])
     }
 
-    /// The same, given what git stores for the files that it converts.
+    /// Like ``digests(ofProfile:in:)``, with git's stored content of the files that it converts.
     package static func digests(ofProfile folder: String, in project: String, stored: [String: Data]) throws
         -> Digests
     {
@@ -111,7 +111,7 @@ public struct ProfileMaterials: Sendable, Equatable {
         func isBelow(_ root: String) -> Bool { path == root || path.hasPrefix(root + "/") }
         guard !path.split(separator: "/").contains("__pycache__") else { return false }
         if let root {
-            // Markdown is for people, but for the runbook, whose sections have digests, and for what `LabFiles` adds.
+            // Markdown is left out: the runbook's sections have their own digests, and `LabFiles` adds other exceptions.
             return (root.isEmpty || isBelow(root)) && !path.hasSuffix(".md") && !isBelow(".gate")
                 && !isBelow("evidence") && path != "\(folder)/parity.yml"
         }

@@ -20,7 +20,7 @@ public enum SourceDigest {
         try of(paths, in: base, stored: [:])
     }
 
-    /// The same, with what git stores in place of the files that it converts.
+    /// Like ``of(_:in:)``, but uses git's stored content for the files that git converts.
     package static func of(_ paths: [String], in base: String, stored: [String: Data]) throws -> String {
         let files = try Set(paths.flatMap { try Self.files(at: $0, in: base) })
         return of(

@@ -29,7 +29,7 @@ extension String {
 }
 
 extension Verdict.Result {
-    /// Its SGR style at a terminal.
+    /// The result's SGR colour code for a terminal.
     package var color: String {
         switch self {
         case .passed: "32"

@@ -25,7 +25,7 @@ public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringCo
         self.init(date)
     }
 
-    /// The time to the second, with which the names of runs and game days begin so that they sort: `20260623T040506`.
+    /// The time to the second, such as `20260623T040506`; names of runs and game days begin with it so that they sort.
     package var compact: String { description.prefix(19).filter { $0 != "-" && $0 != ":" } }
 
     /// Reads the ISO text; throws `DecodingError` for any other text.

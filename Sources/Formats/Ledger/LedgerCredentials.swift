@@ -6,7 +6,7 @@ public struct LedgerCredentials: Sendable, Codable {
         public let token: String
     }
 
-    /// A user and his password.
+    /// A user's name and password.
     public struct Login: Sendable, Codable {
         /// The user's name.
         public let user: String

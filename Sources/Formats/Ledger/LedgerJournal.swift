@@ -20,7 +20,7 @@ public struct LedgerJournal: Sendable, Equatable {
     public private(set) var notes: [String] = []
     /// Whether the last line was cut off, by a killed client or a full disk; it is then ignored.
     public private(set) var isTorn = false
-    /// A journal of an earlier release does not say this, and is judged as that release judged it.
+    /// By store, the seconds that a backup may take to list its files; the default is for older journals without it.
     private var listing = LedgerPlan.listingOfLab
 
     /// Reads a journal from its bytes.

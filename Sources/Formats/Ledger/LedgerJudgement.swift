@@ -18,10 +18,10 @@ public struct LedgerJudgement: Sendable, Equatable {
     public var recovered: [Int] = []
     /// Writes that were acknowledged, or seen by an earlier reading, and are not there.
     public var lost: [Int] = []
-    /// Lost writes that the store's backups need not hold: allowed.
+    /// Lost writes that are allowed, because the store's backups need not have them.
     ///
-    /// They ended within the conceded seconds. A backup has no gaps, so a lost write is not conceded if one that was
-    /// sent after it is there.
+    /// Such a write ended within the conceded period. A backup has no gaps, so a lost write is not conceded if a later write
+    /// survived.
     public var conceded: [Int] = []
     /// Writes that are there more than once.
     public var duplicated: [Int] = []
@@ -33,7 +33,7 @@ public struct LedgerJudgement: Sendable, Equatable {
     public var unjudged: [Int] = []
     /// Why the store's contents are not known; nil when they were read to the end.
     public var unread: String?
-    /// Whether they are not known because the store says that its data is damaged.
+    /// Whether the contents are unknown because the store reports damaged data.
     public var isDamaged = false
 
     /// Judges a history against the readings of its store, oldest first.

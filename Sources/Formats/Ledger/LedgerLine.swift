@@ -20,7 +20,7 @@ public struct LedgerLine: Sendable, Codable, Equatable {
         ///
         /// Number 0 stands for something that no client wrote; `detail` is its name.
         case found
-        /// The store's reading is complete; `count` lines of it say what was found.
+        /// The store's reading is complete; `count` is the number of its `found` lines.
         case read
         /// The store could not be read to its end; `detail` says why.
         case unreadable
@@ -48,7 +48,7 @@ public struct LedgerLine: Sendable, Codable, Equatable {
     public var detail: String?
     /// On `began`: by store, the seconds that its backup may take to list its files.
     ///
-    /// A backup of any other store shows it at a single moment. Earlier releases did not write this.
+    /// A backup of a store that is not listed is a snapshot of one moment. Older journals lack this field.
     public var listing: [String: Double]?
 
     /// Makes a line; the time is kept to the microsecond.

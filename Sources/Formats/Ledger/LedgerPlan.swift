@@ -22,7 +22,7 @@ public struct LedgerPlan: Sendable, Codable, Equatable {
     public var lastTries: Int
     /// While this file exists, the next write follows an acknowledged one at once; nil if there is no such file.
     public var burst: String?
-    /// A file that may have a moment, in seconds since the epoch; a store whose last write is older gets the next at once.
+    /// A file that may hold a time, in seconds since ``epoch``; a store last written before then gets a write at once.
     package var prompt: String?
     /// The stores to write to and read back.
     public var stores: [StorePlan]

@@ -12,7 +12,7 @@ public struct Block: Sendable, Hashable {
     public let firstLine: Int
     /// The Markdown line of the script's last line.
     public let lastLine: Int
-    /// The same lines before values and machines were set in; nil if that changed nothing.
+    /// The script before values and machine names were substituted; nil if that changed nothing.
     package var written: String?
     /// The placeholders that the settings have a value for, as they are spelt.
     var settled: [String] = []
@@ -32,18 +32,18 @@ public struct Block: Sendable, Hashable {
         }
     }
 
-    /// How sure it is that a text asks to be replaced.
+    /// How likely it is that a text is a placeholder.
     enum Likelihood {
-        /// Bash could not run it.
+        /// Bash could not run the text as written.
         case certain
         case likely
-        /// It may well be meant as it is.
+        /// The text may well be meant literally.
         case possible
-        /// Only its capitals suggest it.
+        /// Only its capital letters suggest a placeholder.
         case slight
     }
 
-    /// The placeholders of other styles that have no value.
+    /// The placeholders without a value that are not written as `<name>`, such as `<NODE>` or `your-server`.
     func standIns(wording: Wording) -> [(text: String, line: Int, likelihood: Likelihood)] {
         let found = wording.standIns(script) { Self.standIns(in: $0, wording: wording) }
         guard !found.isEmpty else { return [] }
@@ -73,7 +73,7 @@ public struct Block: Sendable, Hashable {
             + StandIn.capitals(in: parsed).filter { taken.isDisjoint(with: $0) }.map { ($0, .slight) }
     }
 
-    /// A test of whether a place in the script is neither in a comment nor settled.
+    /// Returns a test for whether a range of the script is outside comments and has no value from the settings.
     private func openness() -> (Range<Int>) -> Bool {
         let parsed = ShellScript(script)
         let covered = Set(
@@ -124,7 +124,7 @@ public struct Block: Sendable, Hashable {
         return String(decoding: bound + bytes[copied...], as: UTF8.self)
     }
 
-    /// Some of its lines, counted from 0, as a block of their own.
+    /// A range of the block's lines, counted from 0, as a new block.
     func part(_ lines: ClosedRange<Int>) -> Block {
         func text(_ all: String) -> String {
             all.lines.dropFirst(lines.lowerBound).prefix(lines.count).map { $0 + "\n" }.joined()
@@ -136,7 +136,7 @@ public struct Block: Sendable, Hashable {
             lastLine: firstLine + lines.upperBound, written: before == now ? nil : before, settled: settled)
     }
 
-    /// Its lines from one on, counted from 0; nil if nothing is typed there.
+    /// The block's lines from `offset` on, counted from 0; nil if they have no command.
     func rest(from offset: Int) -> Block? {
         guard offset <= lastLine - firstLine else { return nil }
         let rest = part(offset...lastLine - firstLine)

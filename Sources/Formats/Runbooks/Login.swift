@@ -24,12 +24,12 @@ package struct Login: Sendable, Hashable {
         return script.text(destination.range).filter { !"\"'".contains($0) }.withoutUser
     }
 
-    /// The user that it changes to; nil for `ssh`.
+    /// The user to change to; nil for `ssh`.
     package var user: String? {
         if case .user(let name, _) = kind { name } else { nil }
     }
 
-    /// What a command enters, in order; empty if it is no login.
+    /// The shells that a command enters, in order; empty if the command is not a login.
     ///
     /// - Parameter block: Makes the block for an `ssh` command.
     static func entered(by command: ShellScript.Command, in script: ShellScript, block: (String) -> Block)

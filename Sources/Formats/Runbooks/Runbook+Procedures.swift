@@ -1,10 +1,10 @@
 import Basics
 
 extension Runbook {
-    /// The title by which a row of the map asks whether the lab comes back by itself.
+    /// The section title in a map row whose drill tests whether the lab recovers without a runbook.
     package static let noSection = "(no runbook)"
 
-    /// What such a drill follows.
+    /// The section that a ``noSection`` drill follows: switch the machines on, and wait.
     static func withoutCommands() throws(RunbookError) -> Section {
         let text = """
             # \(noSection)
@@ -16,7 +16,7 @@ extension Runbook {
         return try Runbook(text: text, name: noSection).section(titled: noSection)
     }
 
-    /// What one drill would follow: a heading, or several in a row.
+    /// What one drill would follow: a heading, or several consecutive headings.
     package struct Procedure: Sendable {
         package let sections: [Section]
 
@@ -44,14 +44,14 @@ extension Runbook {
         }
     }
 
-    /// The least that a drill of a section must follow: if it is a numbered step, all steps.
+    /// The smallest procedure that contains a section: the section itself, or all steps if it is a numbered step.
     package func procedure(with section: Section) -> Procedure {
         guard let row = sequence(with: section) else { return Procedure(sections: [section]) }
         let parent = sections.last { $0.line < section.line && $0.level < section.level }
         return Procedure(sections: parent.flatMap { isOneSequence($0) ? [$0] : nil } ?? row)
     }
 
-    /// The entries of `steps` that run the commands which a section has on lines of their own, outside any block.
+    /// The `steps` entries that would run a section's commands which stand on their own lines outside any block.
     package func rulesForCommandsInText(of section: Section) -> [String] {
         let alone = section.findings.filter { finding in
             finding.isOfCommandInText
@@ -64,7 +64,7 @@ extension Runbook {
             .map(\.text).distinct
     }
 
-    /// The numbered steps of which a section is one.
+    /// All steps of the numbered sequence that a section belongs to; nil if it belongs to none.
     func sequence(with section: Section) -> [Section]? {
         builder.sequences[section.line]?.flatMap { sections.on($0.line...$0.line, by: \.line) }
     }

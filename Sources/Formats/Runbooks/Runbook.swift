@@ -28,7 +28,7 @@ public struct Runbook: Sendable {
         try self.init(text: text, name: name, settings: RunbookSettings())
     }
 
-    /// Reads a runbook from a file, with what stands beside it; throws also for a setting that fits no part of it.
+    /// Reads a runbook from a file, with its settings; also throws for a setting that matches nothing in it.
     public init(contentsOf path: String, settings: RunbookSettings) throws(RunbookError) {
         try self.init(text: FileText.read(path), readFrom: path, settings: settings)
     }
@@ -38,7 +38,7 @@ public struct Runbook: Sendable {
         try self.init(text: text, name: name, path: path, settings: settings)
     }
 
-    /// Reads a runbook from a text, with what stands beside it.
+    /// Reads a runbook from a text, with its settings.
     public init(text: String, name: String, settings: RunbookSettings) throws(RunbookError) {
         try self.init(text: text, name: name, path: name, settings: settings)
     }
@@ -55,9 +55,9 @@ public struct Runbook: Sendable {
         problemsBeforeSections = builder.problemsBeforeSections()
     }
 
-    /// What a drill plays for one case: the map's section, or the headings that the settings give it, in a row.
+    /// The section that a drill plays for one case: the one the map names, or the headings that the settings list.
     ///
-    /// The section has the map's title. Its digest is the same for every case, and for none.
+    /// The section has the map's title. Its digest does not depend on the case.
     public func section(titled title: String, drill: String, case name: String?) throws(RunbookError)
         -> Section
     {

@@ -6,7 +6,7 @@ import Synchronization
 package final class RunbookFile: Sendable {
     package let path: String
     package let settings: RunbookSettings
-    // Bytes, because two strings are also equal if they spell an accent differently, and a section's digest is not.
+    // Compare bytes: Swift strings are equal even if they encode an accent differently, but their digests differ.
     private let last = Mutex<(bytes: [UInt8], runbook: Runbook)?>(nil)
 
     package init(path: String, settings: RunbookSettings = RunbookSettings()) {

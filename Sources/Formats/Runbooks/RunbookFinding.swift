@@ -46,9 +46,9 @@ public struct RunbookFinding: Sendable, Hashable {
         case unknownHost = "unknown-host"
     }
 
-    /// What follows from a finding.
+    /// How serious a finding is, from least to most.
     package enum Weight: Sendable, Comparable {
-        /// It only says how the text is read.
+        /// The finding only explains how the text is read.
         case note
         /// The plan may differ from what the text means; before `schema: 4` a drill still follows it.
         case question
@@ -62,18 +62,18 @@ public struct RunbookFinding: Sendable, Hashable {
         case refused
     }
 
-    /// What a note says that no drill plays.
+    /// The kinds of content that a note reports as not played.
     enum Omission: String, Sendable, CaseIterable {
         /// A numbered item or heading without a command, or a command that is taken for output.
         case step
         case block
         /// Prose that tells a person what to do.
         case instruction
-        /// A block or a command with `run: never`, of which the author has said that it is no step.
+        /// A block or a command that the author has excluded with `run: never`.
         case excluded
     }
 
-    /// The lines of the manifest that would settle a finding.
+    /// The manifest lines that would resolve a finding.
     enum Suggestion: Sendable, Hashable {
         /// A key of `runbook:` with its value.
         case setting(String, String)
@@ -81,9 +81,9 @@ public struct RunbookFinding: Sendable, Hashable {
         case entry(of: String, key: String, value: String)
         /// An entry of `sections` with several headings.
         case headings(of: String, [String])
-        /// An entry of `steps` for what stands on a line, with its keys as YAML.
+        /// An entry of `steps` for the subject at a line, with the entry's keys as YAML.
         case rule(StepRule.Subject, line: Int, String)
-        /// The same entry of `steps` for the block at each of some lines.
+        /// The same entry of `steps` for each of the blocks at these lines.
         case blocks([Int], String)
         case file(String)
         case several([Suggestion])
@@ -108,7 +108,7 @@ public struct RunbookFinding: Sendable, Hashable {
         self.suggestion = suggestion
     }
 
-    /// A note about something that is not played; `omission` is nil if that need not be a step.
+    /// A note about something that is not played; `omission` is nil if that is probably not a step.
     init(
         omitting omission: Omission?, _ kind: Kind, line: Int, _ message: String,
         suggest suggestion: Suggestion? = nil
@@ -127,7 +127,7 @@ public struct RunbookFinding: Sendable, Hashable {
 
     var isOfUnplayedCommand: Bool { isOfCommandInText || [.undecided, .notRun].contains(kind) && !isNote }
 
-    /// Whether it notes something that a person might do, and that no setting speaks of.
+    /// Whether the finding is about a possible step that is not played, and that no setting excludes.
     package var isLeftOut: Bool { omission != nil && omission != .excluded }
 }
 

@@ -3,7 +3,7 @@ extension Section {
     package struct Request: Sendable {
         /// Its file and line.
         package let place: String
-        /// A section of nothing else, whose source says only what is run where; nil unless it is a plain GET.
+        /// A section with only this request, whose source says just what runs where; nil unless it is a plain GET.
         package let alone: Section?
     }
 

@@ -14,7 +14,7 @@ public struct Section: Sendable, Hashable {
     let lastLine: Int
     /// The exact text of the lines `line` to `lastLine`, terminators included.
     ///
-    /// The settings that bear on them follow in a comment, so that a verdict is bound to those too.
+    /// The settings that affect these lines follow in a comment, so that a verdict is bound to those too.
     public let source: String
     /// The steps in the order of their lines, those of nested headings included.
     public let steps: [Step]
@@ -27,7 +27,7 @@ public struct Section: Sendable, Hashable {
     /// The settings that matter while it is followed.
     package var context = Context()
 
-    /// What the follower needs besides the steps.
+    /// What is needed to run the section, besides its steps.
     package struct Context: Sendable, Hashable {
         package var shell = RunbookSettings.Shell.strict
         package var values: [PlaceholderValue] = []
@@ -59,7 +59,7 @@ public struct Section: Sendable, Hashable {
     public func boundSteps(with values: [String: String]) throws(RunbookError) -> [Step] {
         var problems = problems
         var bound: [Step] = []
-        // Steps share the line of their login.
+        // Steps can share a login, whose problems must be reported only once.
         var seen: Set<RunbookProblem> = []
         for step in steps {
             do throws(RunbookError) {

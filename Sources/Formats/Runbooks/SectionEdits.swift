@@ -17,7 +17,7 @@ extension Section {
         }
     }
 
-    /// A copy without the rule `once` that is about a line.
+    /// A copy without the `once` rule for the subject at a line.
     package func removingOnce(at line: Int) -> Section {
         steps.filter { $0.once?.line == line }.reduce(self) { section, step in
             var repeated = step

@@ -1,7 +1,7 @@
 /// Finds the placeholders that are not a plain `<name>`: `<token of the app>`, `{{ node }}`, `YOUR_TOKEN`, `YYYYMMDD`.
 ///
-/// A shell would run most of them without complaint. They are told by their looks, so the author has the last word:
-/// one that is given itself as its value is no placeholder.
+/// A shell would run most of them without complaint. They are recognised by their form, so the author can overrule that: a
+/// text that is mapped to itself under `values` is not a placeholder.
 enum StandIn {
     private static let beginnings = ["your_", "your-", "replace_", "replace-", "insert_", "paste_", "paste-"]
     private static let wholeWords: Set<String> = ["changeme", "change_me", "change-me", "replaceme"]
@@ -11,14 +11,14 @@ enum StandIn {
     /// Words of Go's templates, which `docker` and `kubectl` take as formats.
     private static let templateWords: Set<String> = ["end", "else", "break", "continue", "println"]
 
-    /// Whether a word of letters, digits, `_` and `-` asks to be replaced.
+    /// Whether a word of letters, digits, `_` and `-` looks like a placeholder, such as `YOUR_TOKEN`.
     static func isOne(_ word: Substring) -> Bool {
         let lower = word.lowercased()
         return lower.begins(withAnyOf: beginnings) || wholeWords.contains(lower) || word.hasSuffix("_HERE")
             || dates.contains(String(word))
     }
 
-    /// The places of all of them in a script's UTF-8, in order.
+    /// The ranges of all such placeholders in a script's UTF-8, in order.
     static func ranges(in bytes: [UInt8]) -> [Range<Int>] {
         var found: [Range<Int>] = []
         var index = 0
@@ -38,7 +38,7 @@ enum StandIn {
         return found
     }
 
-    /// The places of those that are a shell's own syntax too: `{date}`, `[name]`, and words that begin in a telling way.
+    /// The ranges of placeholders that are also valid shell: `{date}`, `[name]`, and words with one of `beginnings`.
     static func doubtful(in script: ShellScript, beginnings: [String]) -> [Range<Int>] {
         let beginnings = beginnings.filter(script.text(script.bytes.indices).lowercased().has)
         let words = script.commands.flatMap { command in
@@ -50,7 +50,7 @@ enum StandIn {
             let word = script.text(range)
             var found: [Range<String.Index>] = []
             if word.has("{") {
-                // In quotes it is mostly a program of awk or jq or a JSONPath, and in a path it is not.
+                // In quotes, braces are usually awk, jq or JSONPath, unless they are part of a path.
                 found += word.matches(of: /(?:^"?|[^$%@^{\\])(\{[\p{L}][\w-]{2,}\})(?!\})/).map(\.1)
                     .filter { !word.has(anyOf: ["'", "{."]) || word.has(anyOf: ["/\($0)", "\($0)/"]) }
                     .map { $0.startIndex..<$0.endIndex }
@@ -104,7 +104,7 @@ enum StandIn {
             name.endIndex < bytes.count, bytes[name.endIndex].isOne(of: ">"),
             name.contains(where: { $0.isOne(of: " ./:") || !$0.isASCII })
         else { return nil }
-        // `cat <in.txt>out` and `psql <dump.sql 2>errors`
+        // These are redirections: `cat <in.txt>out` and `psql <dump.sql 2>errors`.
         let after = bytes[(name.endIndex + 1)...].first
         let isDescriptor = last.isDigit && bytes[name.endIndex - 2].isBlank && after?.isOne(of: " /") == true
         return after?.isWord == true || after?.isOne(of: ">&$~") == true || isDescriptor

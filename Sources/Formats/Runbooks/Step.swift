@@ -20,7 +20,7 @@ public struct Step: Sendable, Hashable {
         }
 
         let program: String
-        /// The first such line of each block.
+        /// The first line that each block types into the program.
         var beginnings: [Beginning] = []
     }
 
@@ -36,11 +36,11 @@ public struct Step: Sendable, Hashable {
     public internal(set) var expectedExits: Set<Int32>
     /// The shells that the person has entered when typing it, the outermost first.
     package var logins: [Login] = []
-    /// How a person does it, if the settings say so and not `human.yml`.
+    /// How a person does the step, if the settings describe that instead of `human.yml`.
     package var manual: ManualStep?
-    /// How long a command that never ends is watched; nil if the script runs to the letter.
+    /// How long a command that never ends is watched; nil if such commands are not stopped.
     package var watch: Duration?
-    /// Why an operator who starts over does not repeat it; nil if he does.
+    /// Why an operator who starts over skips this step; nil if the step is repeated.
     package var once: OnceRule?
     var input: Input?
 

@@ -1,4 +1,4 @@
-/// What a lab has said to one question (docs/still-works.md).
+/// A lab's answer to one question (docs/still-works.md).
 package struct Answer: Codable, Sendable, Equatable {
     /// What was asked, in the order in which differences are reported.
     package enum Kind: String, Codable, Sendable, CaseIterable {
@@ -21,7 +21,7 @@ package struct Answer: Codable, Sendable, Equatable {
         case role, paths
         /// An error in a service's log.
         case error
-        /// A UDP port that listens. It is only named, since no question goes to it.
+        /// A UDP port that listens; it is only listed, and never queried.
         case udp
     }
 
@@ -54,15 +54,15 @@ package struct Answer: Codable, Sendable, Equatable {
     var otherHost: String?
     /// Whether the Traefik of a built-in base has found a route for a page.
     var isRouted: Bool?
-    /// What guards the request of a route in the base; ``grants`` has what guards it now.
+    /// The middlewares that guard a route's request in the base; ``grants`` has those that guard it now.
     var earlierGuards: Set<String>?
     /// The service accounts that may log in with a role, as `NAMESPACE/NAME`, where `*` is any text.
     var accounts: Set<String>?
 
-    /// How messages and `mayDiffer` name it.
+    /// The answer's name in messages and in `mayDiffer`, such as `office: port 80`.
     package var label: String { "\(place): \(name)" }
 
-    /// The label of its port, which is also the one that the survey has for that port.
+    /// The label of the answer's port, which is the same as the survey's label for that port.
     package var portLabel: String? { port.map { "\(place): port \($0)" } }
 
     var isTimeout: Bool { outcome == .silent && said.hasSuffix("in time") }
@@ -70,7 +70,7 @@ package struct Answer: Codable, Sendable, Equatable {
     /// Whether this is a page that a visitor can use, perhaps after a login.
     var isServedPage: Bool { kind == .page && [.works, .login].contains(outcome) }
 
-    /// A log may have many errors, and each other question has one answer.
+    /// The key for comparing answers: the label, plus the message for an error, since a log may have many.
     var id: String { kind == .error ? "\(label): \(said)" : label }
 }
 

@@ -37,7 +37,7 @@ package struct AnswerComparison: Sendable {
             return [.init(isUsed ? .lost : .warning, new, "can no longer be reached: \(new.said)")]
         case .port:
             return old.outcome == .works ? [] : differences(ofNew: new)
-        // If a port has closed, that is said once, and not for each page behind it.
+        // A closed port is reported once, and not again for each page behind it.
         case .page where isBehindOpenPort(new):
             if old.isRouted == true, new.isRouted != true, new.outcome == .missing, new.matters {
                 return [.init(.lost, new, "\(contrast), since no route takes it")]
@@ -63,7 +63,7 @@ package struct AnswerComparison: Sendable {
         }
     }
 
-    /// What it means that a question has no answer any more; a service or a machine that is gone is left to the survey.
+    /// The differences if an answer of the base is now missing; the survey reports a service or machine that is gone.
     private func differences(without old: Answer) -> [AnswerDifference] {
         switch old.kind {
         case .role: roles.losses(of: old.grants, by: old)
@@ -72,7 +72,7 @@ package struct AnswerComparison: Sendable {
         }
     }
 
-    /// What an answer means that the base has never given.
+    /// The differences for an answer that the base never gave.
     private func differences(ofNew new: Answer) -> [AnswerDifference] {
         switch new.kind {
         case .port where new.outcome == .works:
@@ -80,7 +80,7 @@ package struct AnswerComparison: Sendable {
         case .page where [.missing, .broken, .silent].contains(new.outcome):
             return [.init(.warning, new, "is newly linked, and gives \(new.said)")]
         case .stranger:
-            // A server that nobody could reach has refused strangers too.
+            // A port that was closed in the base counts as having refused strangers.
             let wasClosed = new.portLabel.flatMap { earlier[$0] }?.outcome == .silent
             return admissions(new.grants, of: new, as: wasClosed ? .opened : .warning)
         case .role:
@@ -94,7 +94,7 @@ package struct AnswerComparison: Sendable {
 
     private func lostGuards(of route: Answer) -> AnswerDifference? {
         guard var lost = route.earlierGuards?.subtracting(route.grants) else { return nil }
-        // If the page itself shows that its login is gone, that is said once.
+        // If the page's own answer shows that its login is gone, do not report that for the route too.
         let page = "\(route.place): page \(route.name.trimmingPrefix("route "))"
         if earlier[page]?.outcome == .login, later[page]?.outcome == .works { lost.remove("a login") }
         if lost.isEmpty { return nil }
@@ -109,7 +109,7 @@ package struct AnswerComparison: Sendable {
         return isKnown(host) ? .listed : .lost
     }
 
-    /// Whether the base has sent visitors to this host, or the lab had a site there and still has it.
+    /// Whether the base redirected visitors to this host, or the lab had a site there and still has it.
     private func isKnown(_ host: String) -> Bool {
         earlier.values.contains { old in
             if old.otherHost == host { return true }
@@ -145,7 +145,7 @@ package struct AnswerComparison: Sendable {
         return [.init(weight, answer, "need no password to \(first)\(more)")]
     }
 
-    /// A service may open its database only when it needs it, so only another one in its place is a sure sign.
+    /// Reports databases that are no longer open, as lost only if another one is: a service may connect only on demand.
     private func closedDatabases(from old: Answer, to new: Answer) -> [AnswerDifference] {
         let closed = old.grants.subtracting(new.grants).sorted()
         let opened = new.grants.subtracting(old.grants).sorted()
@@ -154,7 +154,7 @@ package struct AnswerComparison: Sendable {
         return [.init(.lost, new, "was \(closed.inWords), and is now \(opened.inWords)")]
     }
 
-    /// A key may move to another file, or stay as the fallback of a new one.
+    /// Whether a key's values still exist; a key may move to another file, or stay as the fallback of a new one.
     private func isKept(_ key: Answer) -> Bool {
         key.grants.isSubset(of: later.values.filter { $0.kind == .key }.flatMap(\.grants))
     }

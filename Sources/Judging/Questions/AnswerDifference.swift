@@ -1,14 +1,14 @@
 package import Surveys
 
-/// One answer that is not the base's.
+/// One answer that differs from the base's.
 package struct AnswerDifference: Sendable, Equatable {
     package enum Weight: Sendable {
-        /// A stranger gets what the base has refused him.
+        /// A stranger now gets access that the base refused.
         case opened
         /// Something has worked in the base, and no longer does.
         case lost
         case warning
-        /// It is only named among the effects of a change.
+        /// The difference is only listed among the effects of a change.
         case listed
     }
 
@@ -28,7 +28,7 @@ package struct AnswerDifference: Sendable, Equatable {
     /// Whether it fails a case unless it is declared.
     package var isFailure: Bool { weight == .opened || weight == .lost }
 
-    /// The entries that declare it; that of a port covers all that is lost behind it, but lets no stranger in.
+    /// The `mayDiffer` entries that allow this difference; a port's entry covers losses behind it, but not new access.
     package func entries(among declared: Declarations) -> [String] {
         let ofPort = weight == .opened ? nil : answer.portLabel
         return [answer.label, ofPort].compactMap(\.self).flatMap(declared.matching)

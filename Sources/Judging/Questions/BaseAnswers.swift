@@ -1,6 +1,6 @@
 import Basics
 
-/// What the healthy lab answers without a change or a fault; it is the specification for both.
+/// The answers of the healthy lab, which are the reference for judging a change or a recovery.
 package struct BaseAnswers: Codable, Sendable {
     /// The answers that were the same in each round.
     private(set) var steady: [Answer]
@@ -16,7 +16,7 @@ package struct BaseAnswers: Codable, Sendable {
         unasked = first.unasked
     }
 
-    /// Whether a question has run out of time in only one of the two, which a busy host may have caused.
+    /// Whether a question timed out in only one of the base and `round`, which a busy host may have caused.
     package func differsByTimeout(from round: Answers) -> Bool {
         let later = round.byID
         return Set(unasked) != Set(round.unasked)
@@ -67,7 +67,7 @@ package struct BaseAnswers: Codable, Sendable {
             .map { $0.count.counting($0.noun) }.joined(separator: ", ")
     }
 
-    /// The services that take a connection and were asked nothing else, such as `dovecot on post (143, 993)`.
+    /// The services that accept a connection but were asked nothing else, such as `dovecot on post (143, 993)`.
     package var knownOnlyByPort: [String] {
         let understood = steady.filter {
             ![.port, .certificate, .udp].contains($0.kind) && $0.outcome != .silent
@@ -78,7 +78,7 @@ package struct BaseAnswers: Codable, Sendable {
         }.portsByService
     }
 
-    /// The services with UDP ports that nobody asks, such as `chrony on box (123)`, by their machines.
+    /// The services with UDP ports, which are never queried, such as `chrony on box (123)`, keyed by machine.
     package func udpServices(besides round: Answers) -> [String: [String]] {
         Dictionary(grouping: (steady + round.all).filter { $0.kind == .udp }, by: \.place)
             .mapValues(\.portsByService)

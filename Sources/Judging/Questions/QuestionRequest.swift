@@ -2,19 +2,19 @@ import EmbeddedPython
 import Foundation
 package import Surveys
 
-/// What one step of the questions needs to know in one place, and the command that runs it there.
+/// The input for one step of the questions in one place, and the command that runs the step there.
 package struct QuestionRequest: Encodable, Sendable {
     /// A module in `Sources/Python/questions`; a round has these steps in this order.
     package enum Step: String, Encodable, Sendable {
-        /// Each machine says what there is to ask.
+        /// Each machine reports what can be asked about it.
         case overview
-        /// The operator's side asks as a client does.
+        /// The operator's side asks the questions that a client would.
         case clients
-        /// Each machine asks as its services do.
+        /// Each machine asks the questions that its own services would.
         case insiders
     }
 
-    /// What the command prints; only Python reads its two texts.
+    /// What the command prints; Swift only passes `chosen` and `view` back to Python.
     package struct Reply: Decodable, Sendable {
         let answers: [Answer]
         let unasked: [Answers.Unasked]
@@ -36,17 +36,17 @@ package struct QuestionRequest: Encodable, Sendable {
     package var chosen: String?
     /// The ``Reply/view`` of each machine that runs.
     package var views: [String: String] = [:]
-    /// The addresses that the probes ask.
+    /// The URLs that the probes request.
     package var urls: [String] = []
     /// Pairs of a user and a database, which a stranger may try.
     package var logins: [[String]] = []
     /// The data on this machine, for the first round.
     package var files: [ServiceFile] = []
-    /// Vault's address, if no variable has it.
+    /// Vault's address, if no environment variable gives it.
     package var vault: String?
     /// The folders in Vault that the ledger's clients write to.
     package var ownSecrets: [String] = []
-    /// After a recovery, the survey compares all settings, and so their keys too.
+    /// Whether to ask for the keys in settings; only a change needs this, since a drill's survey compares all settings.
     package var asksForKeys = false
     /// For how long the lab has been healthy since its change or its boot; nil in the base.
     package var secondsHealthy: Double?
@@ -63,7 +63,7 @@ package struct QuestionRequest: Encodable, Sendable {
     /// The standard input of ``command``.
     package func input() throws -> String { try Self.line(of: self) + Self.sources.get() }
 
-    /// The questions import some of the survey's readers.
+    /// The Python sources as one JSON line, including the survey's modules, which the questions import.
     private static let sources = Result {
         try line(of: modules.merging(SurveyRequest.modules) { own, _ in own })
     }
@@ -75,11 +75,11 @@ package struct QuestionRequest: Encodable, Sendable {
 
 /// The questions that the first round in the base has chosen, and that each later round asks again.
 package struct Questionnaire: Codable, Sendable {
-    /// Each ``QuestionRequest/Reply/chosen``, by its step and its place.
+    /// The questions that were chosen for each step and place, keyed like `overview on pi1`.
     private var chosen: [String: String] = [:]
     package let logins: [[String]]
 
-    /// Begins one for a lab; a stranger tries each database with each role, and first with the role of its name.
+    /// Starts a questionnaire; a stranger tries each database with each role, first with the role of the same name.
     package init(for survey: LabSurvey) {
         let databases = Set(survey.items(.database).compactMap { $0.about["database"] }).sorted()
         let roles = Set(survey.items(.role).map { role in String(role.name.prefix { !" @".contains($0) }) })

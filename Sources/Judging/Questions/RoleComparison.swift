@@ -3,7 +3,7 @@ import Foundation
 
 /// How the rights of Vault's roles differ from those in the base.
 ///
-/// Rights follow the accounts that log in with a role. So a role may get another name, but no account may gain a secret.
+/// Rights are compared per account that logs in with a role. So a role may be renamed, but no account may gain a secret.
 struct RoleComparison {
     private let oldRoles: [Answer]
     private let presentAccounts: Set<String>
@@ -24,7 +24,7 @@ struct RoleComparison {
     }
 
     func differences(from old: Answer?, to new: Answer) -> [AnswerDifference] {
-        // A new role has nothing of its own to compare with, so only its accounts count.
+        // A new role has no earlier rights to compare with, so only what its accounts gain counts.
         let gained = new.grants.subtracting(old?.grants ?? [])
         let ofAccounts = new.users.map { (account: $0, gained: new.grants.subtracting(rights(of: $0))) }
         let ofAnyAccount = Set(ofAccounts.flatMap(\.gained))
@@ -50,7 +50,7 @@ struct RoleComparison {
         return right.verbs != "read" || !pathsWithoutSecret.contains(right.path)
     }
 
-    /// What an account could do in the base; a new name takes over from those beside it that are gone.
+    /// An account's rights in the base; a new account inherits from removed ones in its namespace, as after a rename.
     private func rights(of account: String) -> Set<String> {
         func folder(_ name: String) -> [Substring] { name.split(separator: "/").dropLast() }
         var own = oldRoles.filter { role in
@@ -73,6 +73,6 @@ struct RoleComparison {
 }
 
 extension Answer {
-    /// Who logs in with a role; only Kubernetes names its accounts, so each other role is its own account.
+    /// The accounts that log in with a role; only Kubernetes roles list any, so another role counts as its own account.
     fileprivate var users: Set<String> { accounts ?? [name] }
 }

@@ -3,7 +3,7 @@ import Basics
 /// What a role may do with one path in Vault.
 struct VaultRight {
     let path: String
-    /// Such as `read/update`.
+    /// The allowed operations, such as `read/update`.
     let verbs: String
 
     /// Reads grants such as `read kv/data/erp`; secrets come first, and then the paths that give further rights.
@@ -15,7 +15,7 @@ struct VaultRight {
         return rights.sorted { ($0.rank, $0.path) < ($1.rank, $1.path) }
     }
 
-    /// Such as `read kv/data/erp, kv/data/shop, and update sys/policies/acl/erp`.
+    /// The rights in words, such as `read kv/data/erp, kv/data/shop, and update sys/policies/acl/erp`.
     static func words(of rights: [VaultRight]) -> String {
         rights.map(\.verbs).distinct.map { verbs in
             "\(verbs) \(rights.filter { $0.verbs == verbs }.map(\.path).inWords)"

@@ -1,9 +1,9 @@
 package import Foundation
 
-/// A program that is started without a task: the calling thread waits for its end, or nobody does.
+/// A program that is started without Swift concurrency: the calling thread waits for it, or it is detached.
 ///
-/// swift-subprocess has no synchronous call, and Foundation's `Process` opens IP sockets, which fails the socket trace.
-/// A status is that of a shell: 128 and the signal's number for a program that was killed.
+/// swift-subprocess has no synchronous call, and Foundation's `Process` opens IP sockets, which fails the socket trace. Exit
+/// statuses are as in a shell: 128 plus the signal's number for a program that was killed.
 package struct BlockingCommand {
     /// A system call has failed.
     private struct Failure: Error, CustomStringConvertible {
@@ -20,7 +20,7 @@ package struct BlockingCommand {
         self.environment = environment
     }
 
-    /// Runs it in a process group of its own, where Ctrl-C does not cut it off.
+    /// Runs the program in its own process group, so that Ctrl-C does not reach it, and returns status and output.
     func capture(input: String?) throws -> (status: Int32, output: Data, errors: Data) {
         var readers = [Int32]()
         var given = [try Self.descriptor(reading: input)]
@@ -38,12 +38,12 @@ package struct BlockingCommand {
         return (try Self.status(of: child), printed[0], printed[1])
     }
 
-    /// Runs it with this program's input and terminal, and returns its status; all that it prints goes to standard error.
+    /// Runs the program on this process's input and terminal, and returns its status; all output goes to standard error.
     func runOnTerminal() throws -> Int32 {
         try Self.status(of: spawn(streams: [STDIN_FILENO, STDERR_FILENO, STDERR_FILENO], flags: 0))
     }
 
-    /// Starts it without input in a session of its own, and returns at once; it outlives this process.
+    /// Starts the program without input in its own session, and returns at once; it outlives this process.
     package func detach(output: Int32, errors: Int32) throws -> pid_t {
         #if canImport(Darwin)
             let newSession = POSIX_SPAWN_SETSID
@@ -55,7 +55,7 @@ package struct BlockingCommand {
         return try spawn(streams: [input, output, errors], flags: newSession)
     }
 
-    /// Starts it with three standard streams and no other descriptor, and with no signal blocked or ignored.
+    /// Starts the program with three standard streams and no other descriptor, and with no signal blocked or ignored.
     private func spawn(streams: [Int32], flags: Int32) throws -> pid_t {
         #if canImport(Darwin)
             var actions: posix_spawn_file_actions_t?
@@ -95,7 +95,7 @@ package struct BlockingCommand {
         return child
     }
 
-    /// An open file with a text; a pipe would block if the program printed before it had read everything.
+    /// Opens a file with the input text; a pipe would block if the program printed before it had read everything.
     private static func descriptor(reading text: String?) throws -> Int32 {
         let file = FileManager.default.temporaryDirectory.appending(path: "drill-input-\(UUID().uuidString)")
         if let text { try Data(text.utf8).write(to: file, options: .withoutOverwriting) }

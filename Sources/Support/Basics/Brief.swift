@@ -1,5 +1,5 @@
 extension Explanation {
-    /// It in a few lines of a terminal: its first facts, and its next step.
+    /// The explanation cut to a few lines of a terminal: its first facts, and its next step.
     package var brief: Explanation {
         var short = map { $0.split(whereSeparator: \.isNewline).joined(separator: " ") }
         var kept = short.facts.prefix(5).map(\.withoutItsMiddle)
@@ -13,7 +13,7 @@ extension String {
     /// This text in a few lines of a terminal.
     package var brief: String { Explanation([self]).brief.sentence }
 
-    /// Only the output of a program is so long; its end stays, since a program often names the cause last.
+    /// Cuts the middle out of a long text, usually a program's output; the end stays, since it often names the cause.
     fileprivate var withoutItsMiddle: String {
         guard count > 500 else { return self }
         return shortened(to: 200) + suffix(100).drop { $0 != " " }
@@ -21,7 +21,7 @@ extension String {
 }
 
 extension StringProtocol {
-    /// This text, or its first words within so many characters and an ellipsis.
+    /// This text, cut at a word boundary to at most `length` characters plus an ellipsis if it is longer.
     package func shortened(to length: Int) -> String {
         guard count > length else { return String(self) }
         let head = prefix(length)

@@ -14,7 +14,7 @@ public struct DrillError: Error, CustomStringConvertible {
     package var isTimeout = false
     /// What has failed, in words that quote nothing from the lab.
     package var withoutOutput: String?
-    /// What has failed and its own last error, in one line; nil unless ``what`` or ``lastSeen`` quotes a long output.
+    /// What failed and its last error, in one line; nil unless ``what`` or ``lastSeen`` quotes a long output.
     package var headline: String?
 
     /// Makes an error; empty observations are left out of its text.

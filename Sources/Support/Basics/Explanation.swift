@@ -1,6 +1,6 @@
-/// What has gone wrong, in parts that nobody has to find in a sentence.
+/// What went wrong, kept as separate parts so that no caller has to parse a sentence.
 ///
-/// A literal is one fact. An ``Explained`` error in it continues that fact, and adds its other facts and its next step.
+/// A string literal is one fact. An interpolated ``Explained`` error continues it, and adds its other facts and next step.
 package struct Explanation: Codable, Sendable, Equatable {
     /// A line of a runbook.
     package struct Place: Codable, Sendable, Equatable {
@@ -16,7 +16,7 @@ package struct Explanation: Codable, Sendable, Equatable {
     /// The words that come before all else, such as `after a boot, `.
     package var lead = ""
     package var place: Place?
-    /// The most telling first.
+    /// The facts, the most important first.
     package var facts: [String]
     package var next: String?
 
@@ -36,7 +36,7 @@ package struct Explanation: Codable, Sendable, Equatable {
         (lines + [next].compactMap { $0.map { "next: \($0)" } }).joined(separator: "; ")
     }
 
-    /// The facts of both; the first one's next step wins.
+    /// Joins the facts of both; the next step is that of `first`, if it has one.
     package static func + (first: Self, second: Self) -> Self {
         var both = first
         both.facts += second.facts.isEmpty ? [] : second.lines
@@ -44,7 +44,7 @@ package struct Explanation: Codable, Sendable, Equatable {
         return both
     }
 
-    /// The same with each text changed, as by a redactor.
+    /// A copy with `change` applied to each fact and to the next step, for example to redact them.
     package func map(_ change: (String) -> String) -> Self {
         var changed = self
         changed.facts = facts.map(change)

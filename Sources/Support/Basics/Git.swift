@@ -1,16 +1,16 @@
 package import Foundation
 
-/// The program `git` on this host, at work in one folder.
+/// Runs this host's `git` in one folder.
 ///
 /// It blocks, because a manifest is decoded synchronously. From a task, call it inside ``offPool(_:)``.
 package struct Git: Sendable {
     /// Git could not be started, or has ended with another status than was expected.
     package struct Failure: Error {
-        /// The first line of its complaint.
+        /// The first line of git's error output.
         package let said: String
     }
 
-    /// Variables that would override the arguments: a hook's repository beats `-C`, and the last one beats `--unified`.
+    /// Variables to remove: in a hook they would override `-C`, and `GIT_DIFF_OPTS` would override `--unified`.
     private static let overriding: Set = [
         "GIT_DIR", "GIT_COMMON_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_DIFF_OPTS",
     ]
@@ -34,7 +34,7 @@ package struct Git: Sendable {
         variables: [String: String] = [:]
     ) throws(Failure) -> Data {
         let fixed = ["LC_ALL": "C", "GIT_OPTIONAL_LOCKS": "0", "GIT_NO_REPLACE_OBJECTS": "1"]
-        // A repository's configuration may name a program that watches its files.
+        // Turn off fsmonitor, since a repository's configuration may name a program to run for it.
         let git = ["git", "-C", folder, "-c", "core.fsmonitor=false", "-c", "core.quotePath=true"]
         let (status, output, errors) = try Self.starting {
             try Self.command(git + arguments, variables: fixed.merging(variables) { $1 }).capture(

@@ -10,7 +10,7 @@ extension Sequence<UInt8> {
         return text
     }
 
-    /// Their SHA-256, as 64 such digits.
+    /// The SHA-256 of the bytes, as 64 lower-case hexadecimal digits.
     package var sha256: String {
         var bytes = Array(self)
         var digest = [UInt8](repeating: 0, count: 32)

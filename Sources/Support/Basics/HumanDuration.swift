@@ -21,7 +21,7 @@ extension Duration {
     /// This duration in readable form, such as `3 min 05 s`.
     public var asTime: String { seconds.asTime }
 
-    /// The same for a sentence, where a whole number needs no decimal: `30 s`, and not `30.0 s`.
+    /// Like ``asTime``, but without the decimal of a whole number, for a sentence: `30 s`, and not `30.0 s`.
     public var inWords: String { asTime.replacing(".0 s", with: " s") }
 
     /// This duration in seconds, rounded to the millisecond: the form that verdicts and journals hold.

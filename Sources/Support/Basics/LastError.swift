@@ -1,7 +1,7 @@
 /// Finds the line of a program's output that says why it has failed.
 package enum LastError {
     private static let longest = 360
-    /// The most messages before the last error in which its cause is looked for.
+    /// How many messages before the last error are searched for its cause.
     private static let longestRun = 8
 
     /// The last message that reads like an error, or else the last message; nil if there is none.
@@ -50,7 +50,7 @@ package enum LastError {
     /// A line that ends with a colon goes on in the indented lines below it.
     private static func messages(in output: String) -> [String] {
         var messages: [String] = []
-        // The indentation of the line that has ended with a colon, while its message goes on.
+        // The indentation of the last line that ended with a colon; deeper lines continue its message.
         var openDepth: Int?
         for line in output.split(whereSeparator: \.isNewline) {
             let text = line.trimmingPrefix { $0.isWhitespace || "│|".contains($0) }

@@ -1,9 +1,9 @@
 import Foundation
 import Synchronization
 
-/// Remembers what a slow function has returned for each text; it must depend on nothing else.
+/// Caches the result of a slow function for each text; the function must depend on nothing else.
 package final class Memo<Value: Sendable>: Sendable {
-    // Bytes, because two strings are also equal if they spell an accent differently.
+    // Keyed by bytes, because Swift strings are equal even if they encode an accent differently.
     private let known = Mutex<[Data: Value]>([:])
 
     package init() {}
@@ -14,7 +14,7 @@ package final class Memo<Value: Sendable>: Sendable {
         if let value = known.withLock({ $0[key] }) { return value }
         let value = make(text)
         known.withLock {
-            // `drillctl watch` may run for days.
+            // Limit the size, since `drillctl watch` may run for days.
             if $0.count >= 10_000 { $0.removeAll() }
             $0[key] = value
         }

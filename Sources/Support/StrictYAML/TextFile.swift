@@ -1,11 +1,11 @@
 import Foundation
 
-/// A file that a person has typed and an editor has saved, with the mistakes that neither of them shows.
+/// A file that a person has edited, with checks for invisible mistakes such as its encoding or no-break spaces.
 package struct TextFile {
-    /// Spaces that look ordinary or like nothing, and that parsers take for letters.
+    /// Spaces that look ordinary or are invisible, and that parsers treat as letters.
     static let oddSpaces: Set<Unicode.Scalar> = ["\u{A0}", "\u{2007}", "\u{202F}", "\u{200B}"]
 
-    /// What errors call it.
+    /// The file's name in errors.
     package let name: String
     private let bytes: Data
 
@@ -31,9 +31,9 @@ package struct TextFile {
             file: name, line: index.map { $0 + 1 }, message: "this is not UTF-8 text; save it as UTF-8")
     }
 
-    /// The text that its author sees, to tell what the file is meant to be even if no parser can read it.
+    /// The text as its author sees it, to tell what the file is meant to be even if no parser can read it.
     ///
-    /// It is empty for a file that is no text.
+    /// It is empty for a binary file.
     package var apparentText: String {
         guard utf16 != nil || !bytes.prefix(1024).contains(0) else { return "" }
         let text =
@@ -42,7 +42,7 @@ package struct TextFile {
         return String(text.withPlainSpaces.unicodeScalars.filter { $0 != "\u{FEFF}" && $0 != "\r" })
     }
 
-    /// Why it is no YAML, or not the YAML that it looks like; a key may be given twice, as Ansible allows.
+    /// Why the file is not valid YAML, or not the YAML that it looks like; duplicate keys are allowed, as in Ansible.
     package var yamlMistake: YAMLError? {
         do throws(YAMLError) {
             return YAMLSyntax(try text(), file: name).mistake
@@ -68,7 +68,7 @@ package struct TextFile {
         }
     }
 
-    /// Its encoding if that is UTF-16, by the byte order mark or by the zero in a first letter.
+    /// The file's encoding if it is UTF-16, detected by the byte order mark or by a zero byte in the first character.
     private var utf16: String.Encoding? {
         let start = Array(bytes.prefix(2))
         if start == [0xFF, 0xFE] || start == [0xFE, 0xFF] { return .utf16 }

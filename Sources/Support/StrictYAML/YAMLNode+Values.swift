@@ -117,7 +117,7 @@ extension YAMLNode {
         try YAMLMapping(self, keys: keys)
     }
 
-    /// A mapping whose other keys are somebody else's to check.
+    /// A mapping that accepts any keys, for when other code checks them.
     public func anyMapping() throws(YAMLError) -> YAMLMapping {
         try YAMLMapping(self, keys: entries().map(\.key))
     }

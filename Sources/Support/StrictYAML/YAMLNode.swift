@@ -85,7 +85,7 @@ public struct YAMLNode: Sendable {
     /// An error at this value, which names the keys that lead to it.
     public func error(_ message: String) -> YAMLError {
         var message = path.isEmpty ? message : "\(path): \(message)"
-        // The message would show a value that looks right.
+        // Without this hint, the message would show a value that looks right.
         if case .scalar(let text, _) = content, text.hasOddSpace { message += " (it has a no-break space)" }
         return YAMLError(file: file, line: line, message: message)
     }

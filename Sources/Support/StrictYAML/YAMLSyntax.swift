@@ -16,7 +16,7 @@ struct YAMLSyntax {
         do { return try Yams.compose(yaml: text) } catch { throw explain(error) }
     }
 
-    /// What `document()` throws, unless that is only a key which is given twice.
+    /// The error that `document()` throws; nil if there is none, or if it is only a duplicate key.
     var mistake: YAMLError? {
         if let misleadingSpace { return misleadingSpace }
         do { _ = try Yams.compose(yaml: text) } catch YamlError.duplicatedKeysInMapping {
@@ -27,9 +27,9 @@ struct YAMLSyntax {
         return nil
     }
 
-    /// The first no-break space that makes another document of the text than the one that its author sees.
+    /// The error for the first no-break space that makes the text parse differently from how it looks.
     ///
-    /// One inside a value or a comment changes nothing, and may be meant.
+    /// A no-break space inside a value or a comment does not change the structure, and may be intended.
     private var misleadingSpace: YAMLError? {
         guard text.hasOddSpace, let seen = Self.shape(of: text.withPlainSpaces), Self.shape(of: text) != seen
         else { return nil }
@@ -80,7 +80,7 @@ struct YAMLSyntax {
         }
     }
 
-    /// What is on the line where the parser gave up, if that is a usual reason.
+    /// The error for a common mistake on the line where the parser gave up, such as a tab; nil if there is none.
     private func cause(at number: Int) -> YAMLError? {
         let line = text.textLines.dropFirst(max(0, number - 1)).first ?? ""
         let indentation = line.prefix { $0.isWhitespace || $0 == "-" }

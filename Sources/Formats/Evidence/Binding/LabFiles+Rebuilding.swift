@@ -6,13 +6,13 @@ extension LabFiles {
     ///
     /// What only drills and people read is left out, unless a play names it.
     package struct Rebuilding: Sendable {
-        /// Files that would be left out, but that plays name.
+        /// The files that would be left out if no play named them.
         package fileprivate(set) var named: Set<String> = []
         /// Files that provisioning does not read, and folders with all that is in them.
         fileprivate let excluded: [String]
         fileprivate let isUsers: Bool
 
-        /// Whether a file is one of them; it need not exist.
+        /// Whether an edit of this file rebuilds the lab; the file need not exist.
         package func includes(_ path: String) -> Bool {
             guard !named.contains(path) else { return true }
             guard !path.lies(in: excluded) else { return false }
@@ -25,7 +25,7 @@ extension LabFiles {
         }
     }
 
-    /// The keys of a manifest that name no file for provisioning; any other may, so a new key errs on the safe side.
+    /// The manifest keys that name no file for provisioning; all others are searched, which is safe for new keys.
     private static let otherKeys = [
         "root", "production", "runbook", "probes", "logs", "baseline", "stores", "drills", "changes",
     ]
@@ -43,7 +43,7 @@ extension LabFiles {
         return found
     }
 
-    /// The files and folders that only describe drills; a folder is not among them if some code reaches into it.
+    /// The files and folders that only describe drills, without the folders whose paths appear in `code`.
     package func ofDrills(unlessIn code: String) -> [String] {
         var found = [ProfileMaterials.manifest, "parity.yml"].map(beside)
         found += Self.drillFolders.map(beside).filter { !code.contains("\($0)/") }
@@ -51,7 +51,7 @@ extension LabFiles {
         return found
     }
 
-    /// The parts of some files that can lead to another file: YAML, and the targets of links.
+    /// The texts of these files that can refer to other files: YAML, and the targets of links.
     func code(of files: [String], withGates: Bool) -> [String] {
         files.compactMap { path in
             if let target = links[path] { return target }

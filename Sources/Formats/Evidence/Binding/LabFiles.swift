@@ -1,10 +1,10 @@
 import Foundation
 package import StrictYAML
 
-/// What each file of a profile is to its lab: whether an edit rebuilds the lab, outdates verdicts, or needs approval.
+/// Sorts a profile's files by whether an edit rebuilds the lab, outdates verdicts, or needs approval.
 ///
-/// The engine gives it a working tree and the gate a commit, so the two cannot disagree. Its paths are relative to the
-/// profile's files, as the manifest writes them.
+/// The engine uses this type for a working tree and the gate for a commit, so the two cannot disagree. Paths are relative to
+/// the profile's files, as in the manifest.
 package struct LabFiles {
     /// The folders beside a manifest that are for drills, fidelity gates and changes.
     static let drillFolders = ["faults", "gates", "changes"]
@@ -16,7 +16,7 @@ package struct LabFiles {
     let paths: [String]
     /// The targets of the symbolic links, by their paths.
     let links: [String: String]
-    /// The text of a regular file.
+    /// Returns the text of a regular file.
     let read: (String) -> String?
 
     package init(
@@ -30,7 +30,7 @@ package struct LabFiles {
         self.read = read
     }
 
-    /// Takes a profile's files from those of its project, whose paths begin at the project's top folder.
+    /// Picks a profile's files from all files of its project; these paths are relative to the project's top folder.
     package init(
         of materials: ProfileMaterials, inProject paths: [String], links: [String: String] = [:],
         reading read: @escaping (String) -> String?
@@ -49,8 +49,8 @@ package struct LabFiles {
 
     /// The files that verdicts are bound to as a whole, in the digest `plays`.
     ///
-    /// In a user's repository these include all that ``rebuilding(besides:)`` has, but for `parity.yml`, which has its
-    /// own digest. A built-in profile is bound to its folder.
+    /// In a user's repository these include all files of ``rebuilding(besides:)`` except `parity.yml`, which has its own
+    /// digest. A built-in profile is bound to its folder.
     package func binding() -> [String] {
         let byPlace = paths.filter { materials.contains(materials.path($0)) }
         guard materials.isUsers else { return byPlace }
@@ -75,7 +75,7 @@ package struct LabFiles {
 
     private var folder: String { String(materials.folder.dropFirst(materials.path("").count)) }
 
-    /// The Markdown that a fault or a fidelity gate may read, although it rebuilds nothing.
+    /// The Markdown files that a fault or a fidelity gate may read, although editing them does not rebuild the lab.
     private func markdown(mentionedIn files: [String]) -> [String] {
         let lines = code(of: files + links.keys, withGates: true).filter { $0.contains(".md") }
             .flatMap { $0.replacing(/(?m)(^|[ \t])#.*/, with: "").split(whereSeparator: \.isNewline) }
@@ -87,11 +87,11 @@ package struct LabFiles {
 }
 
 extension String {
-    /// Whether this path is one of some files or folders, or is below one.
+    /// Whether this path equals one of `places` or is below one.
     package func lies(in places: [String]) -> Bool { places.contains { self == $0 || hasPrefix($0 + "/") } }
 
     var fileName: Substring { split(separator: "/").last ?? "" }
 
-    /// Whether this path is in a folder where Ansible finds files that no task names, as with a wildcard.
+    /// Whether this path is below `files` or `templates`, where Ansible can find unnamed files by a wildcard.
     var isCopiedByRoles: Bool { split(separator: "/").contains { $0 == "files" || $0 == "templates" } }
 }

@@ -3,10 +3,10 @@ package import StrictYAML
 
 /// The part of a manifest that judges a lab: cases, probes, stores and fidelity gates, with the files that they name.
 ///
-/// The engine reads it in the working tree and the gate at a commit, where no component can be decoded. So it knows no
-/// component's keys, and finds files by the words of the values.
+/// The engine reads it from the working tree, and the gate from a commit, where no component can be decoded. So this type
+/// knows no component's keys, and finds files by searching the values for paths.
 package struct ManifestChecks: Sendable {
-    /// The keys that bear on the verdict of every case.
+    /// The keys that affect the verdict of every case.
     private static let shared = [
         "schema", "base", "gitops", "probes", "settle", "baseline", "stores", "data",
     ]
@@ -42,7 +42,7 @@ package struct ManifestChecks: Sendable {
         guard let one = node(drill: drill, case: name) else { return nil }
         let parts = [("case", one)] + Self.shared.compactMap { key in manifest[key].map { (key, $0) } }
         var digests = files.digests(namedBy: parts.map(\.1))
-        // No file's path begins with a slash.
+        // These keys begin with a slash, so they cannot collide with a file's path.
         for (key, node) in parts {
             digests["/\(key)"] = SourceDigest.of(content: Data(node.canonicalText.utf8))
         }

@@ -3,8 +3,8 @@ import StrictYAML
 
 /// The files of a profile that some values of its manifest name, directly or through a script.
 ///
-/// A value names the file whose path it is. A command or a script names the scripts that it mentions, and whatever it
-/// mentions in the folder of the faults. Other files that it mentions, such as a play or a chart, are what is tested.
+/// A value that is a file's path names that file. A command or a script names the scripts that it mentions, and what it
+/// mentions in `faults/`. Other files that it mentions, such as a play or a chart, are under test and left out.
 struct NamedFiles: Sendable {
     private struct File {
         let sha256: String
@@ -15,11 +15,11 @@ struct NamedFiles: Sendable {
     /// the copy that a play has installed.
     private static let scriptEndings = [".sh", ".bash", ".py", ".rb", ".pl", ".js"]
 
-    /// The parts of each word, by the text.
+    /// A cache from a text to its words, each split at slashes.
     private static let known = Memo<[[Substring]]>()
 
     private var files: [String: File] = [:]
-    /// The files that each value names directly, by its text.
+    /// The files that each value names directly, keyed by the value's text.
     private var named: [String: Set<String>] = [:]
 
     init(by nodes: [YAMLNode], among paths: [String], faults: String, reading read: (String) -> String?) {
@@ -32,7 +32,7 @@ struct NamedFiles: Sendable {
             var found: Set<String> = []
             for parts in Self.known(text, { Self.words(of: $0).map(Self.parts) }) {
                 found.formUnion(parts.last.flatMap { scripts[$0] } ?? [])
-                // The profile's files are in another place in a sandbox, so any end of a path may be meant.
+                // A sandbox has the profile's files under another prefix, so try every suffix of the path.
                 for path in parts.indices.map({ parts[$0...].joined(separator: "/") }) {
                     if path.hasPrefix("\(faults)/") {
                         found.formUnion(paths.filter { $0 == path || $0.hasPrefix("\(path)/") })
@@ -76,7 +76,7 @@ struct NamedFiles: Sendable {
         Set(nodes.flatMap(\.leaves).compactMap { try? $0.string() })
     }
 
-    /// What could be a path in a text, without the lines that are comments.
+    /// The words of a text that could be paths, ignoring comment lines.
     private static func words(of text: String) -> Set<Substring> {
         let lines = text.split(whereSeparator: \.isNewline).filter { $0.first { !$0.isWhitespace } != "#" }
         return Set(lines.flatMap { $0.split { !$0.isLetter && !$0.isNumber && !"/._-+@".contains($0) } })

@@ -1,5 +1,5 @@
 extension ProfileMaterials {
-    /// What a verdict is bound to by git's ids and modes, because no subject of its statement covers exactly that.
+    /// A group of files that a verdict is bound to by git's ids and modes, since no statement subject matches it exactly.
     ///
     /// The subject `harness` includes the ``bystanders``, `drill` covers one drill and not all, and `image` includes
     /// tools that are not in the repository.
@@ -10,17 +10,17 @@ extension ProfileMaterials {
         "Features/Forward", "Features/GameDay", "Features/Watch", "Judging/Gate", "Judging/Report",
         "Programs/drill-gate", "Programs/drillctl",
     ]
-    /// The same in a commit of version 1.7 or older, which has no layers.
+    /// The ``bystanders`` in a commit of version 1.7 or older, whose `Sources/` has no layer folders.
     private static let olderBystanders = ["GameDay", "Gate", "LiveLab", "Report", "drill-gate", "drillctl"]
 
-    /// The drills and their cases, as far as they are Swift; the last folder is that of 1.7 and older.
+    /// The folders with the drills that are written in Swift; the last one is for commits of 1.7 and older.
     private static let drills = [
         "Drills", "Sources/Labs/DrillKit/Experiments", "Sources/DrillKit/Experiments",
     ]
 
     /// Whether a path, relative to the project, belongs to a part.
     package func contains(_ path: String, in part: Part) -> Bool {
-        // Where `plays` covers the whole folder, it covers these as well.
+        // If the digest `plays` covers the whole folder, it already includes these files.
         func own(_ names: String...) -> [String] { coversWholeFolder ? [] : names.map { "\(folder)/\($0)" } }
         return switch part {
         case .modes: coversWholeFolder && contains(path)

@@ -49,7 +49,7 @@ struct CaseJudgement {
         }
     }
 
-    /// A change of planned-only roots has no machines, and so no lab and no clients.
+    /// Whether the change only touches roots that are planned but not applied, so it has no lab and no clients.
     private var isOnlyPlanned: Bool { verdict.kind == .apply && verdict.sandbox.provider == "none" }
 
     private mutating func judgeChecks(_ events: [JournalEvent]) {
@@ -100,6 +100,6 @@ struct CaseJudgement {
 }
 
 extension [JournalEvent] {
-    /// The second at which a kind of event was first seen.
+    /// The time of the first event of a kind, in seconds since the journal began.
     package func moment(_ kind: JournalEntry.Kind) -> Double? { first { $0.entry.kind == kind }?.at }
 }

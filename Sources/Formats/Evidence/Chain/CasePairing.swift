@@ -1,11 +1,11 @@
-/// Puts the two entries of each case together: the one with which it began, and the one with which it ended.
+/// Pairs the start entry of each case with its end entry.
 struct CasePairing: Sendable {
     /// The entries of one case.
     struct Pair: Sendable {
-        /// The line of `chain.jsonl` at which it began, counted from 1.
+        /// The line of the start entry in `chain.jsonl`, counted from 1.
         let line: Int
         let began: ChainEntry
-        /// The line at which it ended; like ``ended``, nil if the case was cut off.
+        /// The line of the end entry; like ``ended``, nil if the case was cut off.
         fileprivate(set) var lastLine: Int?
         fileprivate(set) var ended: ChainEntry?
         /// The key that signed its entries; nil if they are unsigned.
@@ -16,7 +16,7 @@ struct CasePairing: Sendable {
     private(set) var cases: [Pair] = []
     /// Entries that do not fit in, with the reason.
     private(set) var problems: [TrailProblem] = []
-    /// The index of each case in ``cases``, by the hash of the entry with which it began.
+    /// The index of each case in ``cases``, keyed by the hash of its start entry.
     private var places: [String: Int] = [:]
     /// The folders of the cases, below the evidence folder.
     private(set) var folders: Set<String> = []

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The end of a log: its last whole line, and what was torn after it.
+/// The end of a log: its last whole line, and any incomplete line after it.
 struct ChainEnd {
     /// Bytes up to the end of the last whole line.
     let whole: off_t

@@ -11,13 +11,13 @@ final class ChainEntry: Sendable {
 
     /// SHA-256 of the line.
     let sha256: String
-    /// The part of its statement that is about its place in the chain and its case.
+    /// The part of the statement that gives the entry's place in the chain and names its case.
     let outline: StatementOutline
     private let envelope: Envelope
 
     /// The place in the chain that it claims.
     var link: ChainLink { outline.link }
-    /// The id of the key that it names as its signer, not yet verified; nil if it has no signature.
+    /// The id of the key that the entry names as its signer, not yet verified; nil if there is no signature.
     var keyid: String? { envelope.signatures.first?.keyid }
 
     private init(sha256: String, outline: StatementOutline, envelope: Envelope) {

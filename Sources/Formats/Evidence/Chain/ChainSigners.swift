@@ -5,7 +5,7 @@
 /// because a signature takes longer than all other checks of an entry. Every verdict's own signature is checked.
 struct ChainSigners: Sendable {
     private let entries: [ChainEntry?]
-    /// The index of each vouched-for first entry, with the index of the last entry that vouches for it.
+    /// Maps the index of a case's start entry to the index of the end entry that vouches for it.
     private let ends: [Int: Int]
 
     init(of entries: [ChainEntry?]) {

@@ -26,7 +26,7 @@ enum Ed25519 {
         } != nil
     }
 
-    /// Has `body` fill some bytes with the help of a key and a context; nil if it fails.
+    /// Loads a key, and lets `body` write `size` bytes with that key and a digest context; nil on failure.
     private static func use(
         _ raw: Data, as load: (Int32, OpaquePointer?, UnsafePointer<UInt8>?, Int) -> OpaquePointer?,
         yielding size: Int, _ body: (OpaquePointer, OpaquePointer, inout [UInt8], inout Int) -> Bool

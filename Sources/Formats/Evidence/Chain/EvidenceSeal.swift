@@ -2,7 +2,7 @@ import Foundation
 
 /// What a key signs for one commit of the evidence branch.
 ///
-/// It names the commit's files and its parents. So nobody without the key can add a commit that counts.
+/// The seal names the commit's files and its parents, so nobody without the key can add a commit that counts.
 package struct EvidenceSeal: Codable, Sendable {
     private static let payloadType = "application/vnd.recovery-drills.seal+json"
 
@@ -24,7 +24,7 @@ package struct EvidenceSeal: Codable, Sendable {
         date = .now
     }
 
-    /// Reads a signed line; nil if it is none, or if its signature does not match.
+    /// Reads a signed line; nil if the line is not a seal, or if its signature does not match.
     package static func read(_ line: String) -> (seal: EvidenceSeal, signer: PublicKey)? {
         guard let envelope = Envelope(line: Data(line.utf8)), envelope.payloadType == payloadType,
             let signer = envelope.signatures.first?.signer(of: envelope.payload, type: payloadType),
@@ -41,7 +41,7 @@ package struct EvidenceSeal: Codable, Sendable {
 }
 
 extension EvidenceStore {
-    /// The hash of each whole line of its chain, which is not checked; the chain continues every head with one of them.
+    /// The hash of each whole line of the chain, unverified; the chain continues a head if the head's hash is among them.
     package var entryHashes: Set<String> {
         let chain = (try? Data(contentsOf: root.appending(path: ChainLog.name))) ?? Data()
         return Set(ChainReading.lines(of: chain).lines.map { chain.subdata(in: $0).sha256 })

@@ -10,7 +10,7 @@ extension SigningKey {
         return set[variable] ?? "\(settings)/recovery-drills/key"
     }
 
-    /// The operator's key; nil if he has none, and evidence is then left unsigned.
+    /// The operator's key; nil if there is none, and evidence is then left unsigned.
     package static func standard(
         in environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> SigningKey? {

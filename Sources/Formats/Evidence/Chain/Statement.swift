@@ -74,9 +74,9 @@ public struct Statement: Codable, Sendable, Equatable {
         var result: String
         /// The test's configuration: the run's `run.json`.
         var configuration: [Resource]
-        /// The case, if it passed.
+        /// The case's name, if it passed.
         var passedTests: [String]
-        /// The case, if it did not.
+        /// The case's name, if it did not pass.
         var failedTests: [String]
         /// What in-toto has no field for.
         var recoveryDrill: DrillEntry

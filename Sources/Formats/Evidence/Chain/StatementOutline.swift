@@ -26,7 +26,6 @@ struct StatementOutline: Decodable, Sendable {
     var link: ChainLink { predicate.recoveryDrill.link }
     /// The case's folder, below the evidence folder.
     var folder: String { predicate.recoveryDrill.folder }
-    /// The verdict.
     var verdict: Verdict.Result { predicate.recoveryDrill.verdict }
 
     /// Whether the statement has the types and the schema that this code reads.

@@ -1,6 +1,6 @@
 /// One case, as its trail records it.
 public struct TrailCase: Sendable {
-    /// The statement of its end, or of its beginning if it was cut off.
+    /// The statement of the case's end entry, or of its start entry if the case was cut off.
     public let statement: Statement
     /// The verdict.
     ///
@@ -10,7 +10,7 @@ public struct TrailCase: Sendable {
     public let run: RunRecord?
     /// The key that signed the statement; nil if it is unsigned.
     public let signer: PublicKey?
-    /// Whether a key that was named as trusted signed it.
+    /// Whether one of the trusted keys signed the statement.
     public let isTrusted: Bool
     /// What is wrong with it; also among the trail's problems.
     public let problems: [TrailProblem]

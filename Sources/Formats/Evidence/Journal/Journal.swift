@@ -44,7 +44,7 @@ public final class Journal: Sendable {
     /// Redacts these secrets too from now on.
     package func learn(_ more: [String: String]) throws { try secrets.withLock { $0 = try $0.adding(more) } }
 
-    /// A text for the terminal: without this journal's secrets, and without what looks like one.
+    /// Cleans a text for the terminal of this journal's secrets and of anything that looks like a secret.
     package func redact(_ text: String) -> String {
         var search = LastSearch(knowing: redactor)
         return search.clean(text)

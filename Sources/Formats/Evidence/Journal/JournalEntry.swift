@@ -4,7 +4,7 @@ public enum JournalEntry: Sendable, Equatable {
     case steady(Observed)
     /// A fault was injected.
     case inject(Injected)
-    /// A fault was seen from another vantage than its injector's.
+    /// A fault was confirmed from a place other than the one that injected it.
     case confirmed(Confirmed)
     /// A step of the runbook begins.
     case stepStarted(StepStarted)
@@ -14,11 +14,11 @@ public enum JournalEntry: Sendable, Equatable {
     case humanAnswered(HumanAnswered)
     /// The section has been followed to its end.
     case followed(Followed)
-    /// Everything is whole again, redundancy included.
+    /// The lab is fully healthy again, redundancy included.
     case whole(Observed)
     /// Acknowledged writes were read back.
     case ledger(ReadBack)
-    /// What a machine had logged when a case ended that did not pass.
+    /// A machine's log at the end of a case that did not pass.
     case logged(Logged)
     /// Anything else worth knowing.
     case note(Note)

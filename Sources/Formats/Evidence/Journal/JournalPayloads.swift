@@ -83,7 +83,7 @@ extension JournalEntry {
         }
     }
 
-    /// The end of a machine's own log, or of another one.
+    /// The last lines of a log on a machine: the machine's own, or for example a container's.
     public struct Logged: Codable, Sendable, Equatable {
         /// The machine, such as `pi2`.
         public var machine: String

@@ -1,17 +1,16 @@
-/// A span of a case in which a probe did not hold.
+/// A period during a case in which a probe failed.
 ///
-/// The journal has it as a note with fields, which every release can read.
+/// The journal stores it as a note with fields, which every release can read.
 package struct ProbeFailure: Sendable, Equatable {
     /// The probe's name.
     package let probe: String
     /// When it began, in seconds since the start of the case.
     package let from: Double
-    /// When the probe held again, or was asked no more.
+    /// When the probe succeeded again, or was no longer checked.
     package var to: Double
     /// What the probe saw first.
     package let seen: String
 
-    /// Describes a failure; see the properties.
     package init(probe: String, from: Double, to: Double, seen: String) {
         self.probe = probe
         self.from = from
@@ -19,7 +18,7 @@ package struct ProbeFailure: Sendable, Equatable {
         self.seen = seen
     }
 
-    /// Reads a journal's entry; nil if that is about something else.
+    /// Reads a journal entry; nil if the entry is not a probe failure.
     package init?(_ entry: JournalEntry) {
         guard case .note(let note) = entry, let probe = note.fields["probe"],
             let from = note.fields["from"].flatMap(Double.init),
@@ -31,7 +30,7 @@ package struct ProbeFailure: Sendable, Equatable {
     /// How long it lasted.
     package var seconds: Double { to - from }
 
-    /// Its entry in the journal.
+    /// The journal entry for this failure.
     package var entry: JournalEntry {
         .note(
             .init(

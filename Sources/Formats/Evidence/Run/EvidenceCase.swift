@@ -25,7 +25,7 @@ public final class EvidenceCase: Sendable {
         self.begun = try begun ?? book.begin(Self.write(draft, redactor, to: folder), in: folder)
     }
 
-    /// The same case with an empty journal and ledger, for another sandbox; this one must not be finished.
+    /// Restarts the case with an empty journal and ledger, for another sandbox; do not finish the old instance.
     package func beginningAgain(_ draft: Verdict, redactor: Redactor) throws -> EvidenceCase {
         for file in journals { try? FileManager.default.removeItem(at: file.usual) }
         return try EvidenceCase(folder: folder, draft: draft, redactor: redactor, book: book, begun: begun)
@@ -36,14 +36,14 @@ public final class EvidenceCase: Sendable {
         for file in journals { try FileManager.default.moveItem(at: file.usual, to: file.aside) }
     }
 
-    /// Puts them back in the place of later ones, so that this one can be finished after all.
+    /// Restores the journal and ledger that were set aside, over the newer ones, so this instance can be finished.
     package func putBack() throws {
         for file in journals where rename(file.aside.path, file.usual.path) != 0 {
             throw EvidenceError.system("put back", file.aside.path, errno: errno)
         }
     }
 
-    /// Removes them, since they have not been searched for secrets.
+    /// Removes the journal and ledger that were set aside, since they have not been searched for secrets.
     package func discardSetAside() throws {
         for file in journals { try FileManager.default.removeItem(at: file.aside) }
     }
@@ -54,7 +54,7 @@ public final class EvidenceCase: Sendable {
         }
     }
 
-    /// Keeps what the verdict was judged from, without secrets; the chain does not cover it.
+    /// Writes the data that the verdict was judged from to `record.json`, without secrets; the chain does not cover it.
     package func keep(record: some Encodable) throws {
         var search = LastSearch(knowing: journal.redactor)
         func isClean(_ data: Data) -> Bool {
@@ -76,8 +76,8 @@ public final class EvidenceCase: Sendable {
 
     /// Ends the case: records the verdict in the journal, replaces the draft with it, and enters it in the chain.
     ///
-    /// Before that, the case's files are searched for secrets, which are removed. `finished` is set to now when it is still null. Call it once, and
-    /// write nothing more into the case's folder, because the entry holds the digests of its files. If the entry cannot
+    /// Before that, secrets are removed from the case's files. `finished` is set to now if it is still null. Call this once,
+    /// and write nothing more into the case's folder, because the entry holds the digests of its files. If the entry cannot
     /// be made, the verdict's file is changed to unproven, or removed.
     ///
     /// - Returns: The verdict as it was written, without secrets, so that it can be printed.
@@ -97,7 +97,7 @@ public final class EvidenceCase: Sendable {
             verdict.result = .unproven
             verdict.explain("its result could not be recorded in the chain: \(error)")
             verdict.survey?.factsInReason = nil
-            // A full disk may take no second copy; a case without a verdict counts as unproven too.
+            // On a full disk this write may fail too; a case without a verdict also counts as unproven.
             if (try? Self.write(verdict, journal.redactor, to: folder)) == nil {
                 try? FileManager.default.removeItem(at: verdictFile)
             }
@@ -105,7 +105,7 @@ public final class EvidenceCase: Sendable {
         }
     }
 
-    /// Removes secrets from journal and ledger; returns the verdict without them, and with a note on unknown ones.
+    /// Removes secrets from journal, ledger and verdict; the returned verdict has a note if unknown secrets were found.
     private func withoutSecrets(_ verdict: Verdict) throws -> Verdict {
         var search = LastSearch(knowing: journal.redactor)
         try search.clean(journal: journal.url)

@@ -31,7 +31,7 @@ public struct RunRecord: Codable, Sendable, Equatable {
     public var substitutions: [Substitution]
     /// What was observed in the guests, compared with prod and with what the profile declares.
     public var observed: [ParityObservation]
-    /// When that was observed, which may have been in an earlier run of the same checkpoint.
+    /// When ``observed`` was recorded, which may have been in an earlier run of the same checkpoint.
     package var observedAt: Timestamp?
     /// The commit of the checkout; absent outside one.
     public var commit: String?
@@ -41,13 +41,13 @@ public struct RunRecord: Codable, Sendable, Equatable {
     public var digests: Digests
     /// The checks which show that nothing outside could be reached.
     public var boundary: [BoundaryCheck]
-    /// Whether somebody lowered the wall on purpose.
+    /// Whether somebody turned off the sandbox's isolation on purpose.
     public var wallLowered: Bool
     /// The game day that the run is part of; absent if it is part of none.
     public var gameDay: String?
     /// The head of the mutations' trail when the run opened; absent if there was none.
     ///
-    /// So a kept head of the verdicts also shows whether controls were removed.
+    /// With this, a saved head of the verdicts' trail also shows whether controls were removed.
     package internal(set) var mutationsHead: ChainHead?
 
     /// The record at the start of a run, when only the host is known.
@@ -90,11 +90,11 @@ public struct Digests: Codable, Sendable, Equatable {
     public var runbook: String?
     /// The files that the runbook's steps may call, by their paths beside it; absent if it names none.
     package var runbookFiles: String?
-    /// Git's id of the files of each seeded clone, by its name, or `edited`; absent if verdicts are bound to none.
+    /// Git's tree id of each seeded clone, or `edited`, keyed by name; absent if verdicts are bound to no clone.
     package var clones: [String: String]?
-    /// Those of each ``ProfileMaterials/Part``, with which the gate does not need the commit; absent in older runs.
+    /// The digest of each ``ProfileMaterials/Part``, so that the gate does not need the commit; absent in older runs.
     package var parts: [String: String]?
-    /// ``lab(plays:clones:)`` of the lab that was restored, which is the base of an applied change; absent in older runs.
+    /// The ``lab(plays:clones:)`` digest of the restored lab, which for `apply` is the base; absent in older runs.
     package var builtFrom: String?
     /// The checkpoint that was restored.
     public var checkpoint: String?

@@ -33,7 +33,7 @@ public struct ParityObservation: Codable, Sendable, Equatable {
     public var expected: String?
     /// What was seen in the guests; absent when nothing was.
     public var observed: String?
-    /// Whether the two agree.
+    /// Whether ``observed`` equals ``expected``.
     public var comparison: Comparison
 
     /// Compares the two texts exactly, so the caller must write versions in the same form.
@@ -46,11 +46,11 @@ public struct ParityObservation: Codable, Sendable, Equatable {
     }
 }
 
-/// One check of the wall around the sandbox.
+/// One check of the sandbox's isolation.
 public struct BoundaryCheck: Codable, Sendable, Equatable {
     /// From where and what was tried, such as `operator: routes`.
     public var check: String
-    /// Whether the wall held.
+    /// Whether the isolation held.
     public var ok: Bool
     /// What was seen, for a person to read.
     public var seen: String

@@ -21,7 +21,7 @@ public struct SkippedCase: Codable, Sendable, Hashable {
     public var missingCapabilities: [String]
     /// The command that runs the case on a provider that has them.
     public var command: String
-    /// For a variant of the bad night that no provider would run, which one it is.
+    /// The bad-night variant, if this is one that no provider would run.
     package var badNight: Verdict.BadNight?
     /// Why that variant does not apply.
     package var reason: String?
@@ -34,7 +34,7 @@ public struct SkippedCase: Codable, Sendable, Hashable {
         self.command = command
     }
 
-    /// Why it has no verdict, or how to get one.
+    /// Why the case has no verdict, or how to get one.
     package var words: String {
         reason.map { "not applicable: \($0)" } ?? "not run here; run it with: \(command)"
     }

@@ -3,11 +3,11 @@ import Ledger
 
 /// The search for secrets in a case's files before the chain takes their digests, after which nothing can be removed.
 ///
-/// It catches what could not be redacted when it was written: a secret that a step made and stored only later, the
-/// errors that the ledger's client quotes, and whatever only looks like a secret.
+/// It catches what could not be redacted at the time of writing: a secret that a step created but stored only later, errors
+/// that the ledger's client quotes, and text that merely looks like a secret.
 struct LastSearch {
     private let redactor: Redactor
-    /// What was removed although it is no known secret, such as `a Vault token`.
+    /// The kinds of text that were removed because they looked like a secret, such as `a Vault token`.
     private(set) var lookalikes: Set<String> = []
 
     init(knowing redactor: Redactor) { self.redactor = redactor }
@@ -33,7 +33,7 @@ struct LastSearch {
         }
     }
 
-    /// Rewrites the lines of a ledger that hold a secret, in such a way that it is judged as before.
+    /// Rewrites the lines of a ledger that hold a secret, without changing how the ledger is judged.
     mutating func clean(ledger: URL) throws {
         var prefix = ""
         try Self.rewrite(ledger) { data in
@@ -50,7 +50,7 @@ struct LastSearch {
         }
     }
 
-    /// Replaces each line for which `change` returns another; a file that does not exist is left so.
+    /// Replaces each line for which `change` returns a new one; does nothing if the file does not exist.
     private static func rewrite(_ file: URL, _ change: (Data) throws -> Data?) throws {
         guard FileManager.default.fileExists(atPath: file.path) else { return }
         let newline = UInt8(ascii: "\n")

@@ -14,12 +14,12 @@ public struct Redactor: Sendable {
     public static let shortestSecret = 4
 
     private var patterns: [SecretPattern] = []
-    /// The patterns that can match at a place, by the first four bytes there.
+    /// The indices of the patterns that can match at a position, keyed by the four bytes at that position.
     private var candidates: [UInt32: [Int]] = [:]
     /// Whether any candidate begins with these two bytes, which quickly rules out almost every place in a text.
     private var pairs: [Bool] = Array(repeating: false, count: 65_536)
 
-    /// The values that it knows, by name.
+    /// The known secret values, by name.
     private var known: [String: Set<String>] = [:]
 
     private init() {}
@@ -80,7 +80,7 @@ public struct Redactor: Sendable {
         patterns.isEmpty ? value : value.mapStrings(redact)
     }
 
-    /// The same for a JSON document, in which a secret may be escaped.
+    /// Redacts every string in a JSON document, where a secret may be escaped.
     package func redact(json: Data) throws -> Data {
         try JSONEncoder().encode(redact(JSONDecoder().decode(JSONValue.self, from: json)))
     }

@@ -26,16 +26,15 @@ struct SecretLook: Sendable {
             withTemplate: "[redacted:\(what)]")
     }
 
-    /// Quotes, also as they stand within JSON and in a report's HTML.
+    /// Matches quotes, also when they are escaped for JSON or for a report's HTML.
     ///
-    /// The match is possessive, because a quote that was given back would count as the beginning of a value.
+    /// The match is possessive, because after backtracking a quote would count as the beginning of a value.
     private static let quotes = #"(?:[\\"']|&quot;|&#39;)*+"#
     /// What separates a name from its value in shells, headers, YAML and JSON.
     private static let says = quotes + #"\s*[:=]\s*"# + quotes
     /// A value that is neither redacted nor a reference to one.
     private static let value = #"(?!\[redacted:|[$<{*]|&lt;)[^\s\\"']{4,}"#
 
-    /// All patterns.
     static let all = [
         SecretLook(
             "a private key",

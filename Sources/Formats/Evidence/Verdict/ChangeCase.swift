@@ -12,13 +12,13 @@ package struct ChangeCase: Hashable, Sendable {
         self.variant = variant
     }
 
-    /// That of a verdict; it is the plain one for any other kind of verdict.
+    /// The case that a verdict is about; ``plain`` if the verdict is not of the kind `apply`.
     package init(of verdict: Verdict) {
         guard verdict.kind == .apply else {
             self = .plain
             return
         }
-        // Up to 1.6.0, only the name said which drill came first.
+        // Verdicts of 1.6.0 and older have the drill only in the case's name.
         let named = verdict.case.prefixMatch(of: /the change after (\S+)/).map { String($0.1) }
         self.init(
             afterDrill: verdict.afterDrill ?? named,

@@ -12,7 +12,7 @@ package struct Diagnosis: Sendable {
 
     private static let mostDifferences = 5
 
-    /// Nil for a pass.
+    /// Returns nil if the case passed.
     package init?(_ verdict: Verdict) {
         guard verdict.result != .passed else { return nil }
         // A probe quotes the answer of a web server, whose error page only repeats its status.
@@ -21,7 +21,7 @@ package struct Diagnosis: Sendable {
         }
         next = own.next ?? verdict.advice?.first ?? Self.usualStep(after: verdict)
 
-        // A change has a list of its own.
+        // The effects of a change are listed separately, by `EffectList`.
         let survey = verdict.change == nil ? verdict.survey : nil
         let found = (verdict.cause == .notSeen ? survey?.notSeen : survey?.differences) ?? []
         let more = found.count > Self.mostDifferences ? ["`drillctl report` lists more."] : []

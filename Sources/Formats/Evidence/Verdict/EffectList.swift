@@ -2,8 +2,8 @@ import Basics
 
 /// The effects of a change as lines for a terminal.
 ///
-/// Losses come first, and the other effects follow by service. If there are too many, the service with the most effects
-/// gets a single line, and then the next one, until the list fits.
+/// Losses come first, then the other effects, grouped by service. If the list is too long, the service with the most effects
+/// is collapsed into one line, then the next one, until the list fits.
 struct EffectList {
     private typealias Effect = Verdict.ChangeReport.Effect
 
@@ -32,7 +32,7 @@ struct EffectList {
     private var lines: [Line] = []
     private var leftOut = 0
 
-    /// - Parameter limit: The most lines; nil lists each effect by itself.
+    /// - Parameter limit: The maximum number of lines; nil gives each effect its own line.
     init(of change: Verdict.ChangeReport, within limit: Int?) {
         guard !change.effects.isEmpty else { return }
         let serious = change.effects.filter { [.lost, .notSeen, .declared].contains($0.kind) }
@@ -94,7 +94,7 @@ struct EffectList {
         }
     }
 
-    /// Returns false if no group can get any shorter.
+    /// Collapses the longest group into one line; returns false if no group can get shorter.
     private static func sumUpLargest(of groups: inout [Group]) -> Bool {
         let lengths = groups.map { $0.name == nil ? 0 : lines(of: $0).count }
         guard let most = lengths.max(), most > 1, let index = lengths.firstIndex(of: most) else {

@@ -1,7 +1,7 @@
 public import Ledger
 
 extension Verdict.Ledger {
-    /// For each store whose only copy was destroyed, the span of the case, in seconds, whose writes may be gone.
+    /// For each store whose only copy was destroyed, the period (in seconds of the case) whose writes may be lost.
     ///
     /// It begins before the injection, by as many seconds as the store's backups may lag behind. It ends when the fault
     /// was confirmed: after that the destroyed machine cannot have acknowledged anything. A case may name another
@@ -16,7 +16,7 @@ extension Verdict.Ledger {
         }
     }
 
-    /// The counts of these accounts, with the same allowed loss.
+    /// New counts from these accounts, with the same allowed loss as this value.
     package func counting(_ accounts: [LedgerAccount]) -> Self {
         var counts = Self(lost: 0)
         counts.concededSeconds = concededSeconds

@@ -1,14 +1,14 @@
 package import Foundation
 
-/// Up to 1.6.0, `drills.backupOutput` put output that may quote a real backup into the evidence.
+/// Protects evidence of 1.6.0 and older, where `drills.backupOutput` stored output that may quote a real backup.
 ///
-/// The chain does not allow such a case to be edited, so it is cut down whenever it is read, and is never published.
-/// Scripts/git/send-evidence.sh has the same rule for commits.
+/// The chain does not allow such a case to be edited, so its details are dropped whenever it is read, and it is never
+/// published. Scripts/git/send-evidence.sh has the same rule for commits.
 extension Verdict {
-    /// What the evidence has in the place of such output.
+    /// The text that evidence has instead of output that may quote a backup.
     package static let withheld = "[withheld]"
 
-    /// Whether its case, whose files are in this folder, was stored with such output.
+    /// Whether the case's journal in `folder` has output that may quote a real backup.
     package func quotesBackup(in folder: URL) -> Bool {
         guard backups != nil || finished == nil else { return false }
         guard let journal = try? Journal.read(folder.appending(path: CaseFiles.journal)) else {
@@ -59,7 +59,7 @@ extension Verdict {
 }
 
 extension EvidenceStore {
-    /// Why this folder must stay on this machine, and how to go on; nil if no case in it may quote a backup.
+    /// Why this evidence must not leave this computer, and what to do; nil if no case in it may quote a backup.
     package var backupOutputProblem: String? {
         let cases = [self, mutations].flatMap { store in
             ((try? store.runs()) ?? []).flatMap { run in (try? store.verdicts(run: run).cases) ?? [] }

@@ -12,14 +12,14 @@ public struct Verdict: Codable, Sendable, Equatable {
     public static let currentSchema = "drill-verdict/1"
     /// The reason of a case without a verdict: its file cannot tell whether it still runs or was cut off.
     public static let noVerdictYet = "no verdict yet: the case still runs, or its run was cut off"
-    /// The beginning of the reason if a case was cut off on its way.
+    /// The beginning of the reason if a case was cut off while it ran.
     public static let wasCutOff = "the run was cut off"
     /// The ``mutation`` of the control that the gate may ask for.
     package static let emptySection = "empty section"
 
     /// Whether the run was cut off, so that the verdict says nothing about the runbook.
     public var isCutOff: Bool {
-        // Up to 1.3.0, a verdict had no cause.
+        // Verdicts of 1.3.0 and older have no cause.
         finished == nil || cause.map { $0 == .cutOff } ?? reason.hasPrefix(Self.wasCutOff)
     }
 
@@ -40,7 +40,7 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var schema: String
     /// What was judged, if not a drill; such a verdict has ``checks`` in place of a section and a fault.
     public var kind: Kind?
-    /// What a fidelity gate or an applied change was found to be, in order; in a drill, what followed the recovery.
+    /// The checks of a fidelity gate or an applied change, in order; in a drill, the checks after the recovery.
     public var checks: [Check]?
     /// The commit whose lab a change was applied to.
     public var base: String?
@@ -62,11 +62,11 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var reason: String
     /// The parts that the reason was made from; absent in a pass, and before 1.6.0.
     package private(set) var explanation: Explanation?
-    /// The kind of that reason, for programs; absent in a pass.
+    /// The category of ``reason``, for programs; absent in a pass.
     package var cause: Cause?
     /// What a reader should know besides, one sentence each, such as what a loss means at prod's backup schedule.
     public var notes: [String]?
-    /// Those of the notes that say what to do, the most important first.
+    /// The notes that say what to do, the most important first.
     package var advice: [String]?
     /// What production would not achieve although this drill does, one sentence each.
     public var warnings: [String]?
@@ -75,7 +75,7 @@ public struct Verdict: Codable, Sendable, Equatable {
     /// A verdict with a mutation enters the chain as a control, whatever its run's shelf, so it never counts for the gate
     /// or the map.
     public var mutation: String?
-    /// What was different that night; absent in a plain case.
+    /// The bad-night variant; absent in a plain case.
     package var badNight: BadNight?
     /// The fault that was injected; null until then.
     @ExplicitNull public var fault: Fault?
@@ -83,7 +83,7 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var steps: [Step]
     /// Seconds from the injection until everything was whole, a person's declared minutes included; null if never.
     @ExplicitNull public var recoverySeconds: Double?
-    /// For how long the drill itself held the recovery up once the fault was confirmed; absent if it did not.
+    /// How many seconds the drill itself delayed the recovery after the fault was confirmed; absent if it did not.
     ///
     /// Neither ``recoverySeconds`` nor ``outageSeconds`` contains that time.
     package var waitedSeconds: Double?
@@ -100,7 +100,7 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var longestGapSeconds: [String: Double]?
     /// For each probe that was seen to fail after the fault, for about how many seconds it did.
     public var probeFailedSeconds: [String: Double]?
-    /// The stores that could not be read back while others could; ``ledger`` counts no loss of theirs.
+    /// The stores that could not be read back while others could; ``ledger`` does not count their losses.
     public var unreadStores: [String]?
     /// The real backups that the section was given; absent if it was given none.
     public var backups: [Backup]?
@@ -145,10 +145,10 @@ extension Verdict {
         reason = explanation.sentence
     }
 
-    /// Adds what a reader should know besides.
+    /// Appends a sentence to ``notes``.
     package mutating func note(_ sentence: String) { notes = (notes ?? []) + [sentence] }
 
-    /// A store's outage without the drill's own wait, which began so many seconds after the injection.
+    /// A store's outage minus the drill's own wait, which began `delay` seconds after the injection.
     package func withoutWait(_ outage: Double?, confirmedAfter delay: Double) -> Double? {
         outage.map { $0 - min(waitedSeconds ?? 0, max(0, $0 - delay)) }
     }

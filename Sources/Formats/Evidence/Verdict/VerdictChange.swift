@@ -4,7 +4,7 @@ extension Verdict {
     /// What an applied change has done: names and counts, never content.
     package struct ChangeReport: Codable, Sendable, Equatable {
         package struct Effect: Codable, Sendable, Equatable {
-            /// In the order in which they are listed.
+            /// The kinds of effect, in the order in which they are listed.
             package enum Kind: String, Codable, Sendable, CaseIterable {
                 case lost
                 case notSeen = "not seen"
@@ -38,10 +38,10 @@ extension Verdict {
         package struct Grouping: Codable, Sendable, Equatable {
             /// Its service or its database, such as `club: synapse`.
             let group: String
-            /// What it has changed, such as `file`, and how many of them.
+            /// The kind of thing that was changed, such as `file`; `count` says how many.
             let noun: String
             let count: Int
-            /// The table in which it has only rewritten values; absent for any other effect.
+            /// The table, if the effect only overwrote values in it; absent for any other effect.
             let rewrittenTable: String?
 
             package init(group: String, noun: String, count: Int, rewrittenTable: String?) {
@@ -68,7 +68,7 @@ extension Verdict {
         /// A changed file that could not take effect in the lab.
         package struct UnappliedFile: Codable, Sendable, Equatable {
             package let path: String
-            /// Why not; nil if it is only for people or for drills, so that production does not get it either.
+            /// Why the file had no effect; nil if it is only for people or drills, so production does not get it either.
             package let reason: String?
 
             package init(_ path: String, because reason: String?) {
@@ -77,7 +77,7 @@ extension Verdict {
             }
         }
 
-        /// Losses come first.
+        /// The effects of the change, with the losses first.
         package var effects: [Effect] = []
         /// The entries that were given with `--may-differ`.
         package var mayDiffer: [String] = []
@@ -86,11 +86,11 @@ extension Verdict {
         package var appliesNothing: Bool?
         /// For each plan that changes DNS, the digest of those changes; absent if there is no such plan.
         package var planDigests: [String]?
-        /// The drills that restore what it has touched, each with that data.
+        /// The drills that restore data which the change touched, each with the names of that data.
         package var restoringDrills: [String: [String]] = [:]
-        /// Those of the base that restore such data from real backups; absent if there are none.
+        /// The base's drills that restore the touched data from real backups; absent if there are none.
         package var realBackupDrills: [String]?
-        /// Absent if the lab has no tables, or if their names are withheld.
+        /// The databases of the base; absent if the lab has no tables, or if their names are withheld.
         package var databases: [Database]?
         /// The longest outage of each store, page and port that was judged, in seconds; absent if none was judged.
         package var judgedOutageSeconds: [String: Double]?
@@ -99,7 +99,7 @@ extension Verdict {
 
         package func count(of kind: Effect.Kind) -> Int { effects.count { $0.kind == kind } }
 
-        /// Its effects in two columns, as many as fit on a screen; no declared loss is left out.
+        /// The effects in two columns, as many as fit on a screen; no declared loss is left out.
         package var lines: [String] { EffectList(of: self, within: EffectList.screen).text }
     }
 }

@@ -1,5 +1,5 @@
 extension Verdict {
-    /// What a verdict is of, if not of a drill.
+    /// What a verdict is about, if it is not about a drill.
     public enum Kind: String, Codable, Sendable {
         /// A fidelity gate: whether the lab can stand for production.
         case gate
@@ -26,16 +26,16 @@ extension Verdict {
 
     /// The ``drill`` of a verdict of the kind `apply`.
     public static let applySuite = "Apply"
-    /// Its ``case``, unless it is a variant or comes after a drill.
+    /// The ``case`` of an `apply` verdict, unless it is a variant or comes after a drill.
     package static let applyCase = "the change"
 
-    /// What is different in the bad night of a change.
+    /// The bad-night variants of an applied change.
     package enum ChangeVariant: String, Sendable, CaseIterable {
         case appliedTwice = "applied twice"
         case takenBack = "taken back"
 
         package func name(of plainCase: String = Verdict.applyCase) -> String { "\(plainCase) [\(rawValue)]" }
     }
-    /// The ``drill`` of each verdict of the kind `gate` that there can be.
+    /// The values that ``drill`` can have in a verdict of the kind `gate`.
     public static let gateSuites = ["Parity", "Canary", "Idempotence", "Plan"]
 }

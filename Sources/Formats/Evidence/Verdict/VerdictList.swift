@@ -13,7 +13,7 @@ public struct VerdictList: Sendable, Equatable {
     }
     /// Every case that was begun.
     public let cases: [Case]
-    /// One verdict for each of them.
+    /// The verdict of each case.
     public var verdicts: [Verdict] { cases.map(\.verdict) }
     /// The cases that the run's provider could not run; they have no verdict.
     public let skipped: [SkippedCase]

@@ -30,12 +30,12 @@ extension Verdict {
         public var kind: String
         /// What it hit, such as `pi2`.
         public var target: String
-        /// Whether it was seen from another vantage than the injector's.
+        /// Whether the fault was seen from a place other than the one that injected it.
         public var confirmed: Bool
-        /// What was last seen from that vantage; null if nothing was seen.
+        /// What was last seen from that other place; null if nothing was seen.
         @ExplicitNull public var seen: String?
 
-        /// Describes a fault; it is not confirmed until it was seen from another vantage.
+        /// Describes a fault; it is not confirmed until it was seen from another place.
         public init(kind: String, target: String, confirmed: Bool = false, seen: String? = nil) {
             self.kind = kind
             self.target = target
@@ -81,7 +81,7 @@ extension Verdict {
         public var observed: [String: String]
         /// What stood in for parts of prod.
         public var substitutions: [Substitution]
-        /// True if somebody lowered the wall on purpose; absent otherwise.
+        /// True if somebody turned off the sandbox's isolation on purpose; absent otherwise.
         public var wallLowered: Bool?
         /// The hosts outside the sandbox that stayed reachable during drills, with wildcards; absent if there were none.
         public var reachableHosts: [String]?

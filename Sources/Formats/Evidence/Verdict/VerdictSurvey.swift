@@ -11,7 +11,7 @@ extension Verdict {
 
             package let what: String
             package let state: State
-            /// How it was shown to be back, or the first finding in it.
+            /// The proof that it was restored, or else the first finding about it.
             package let detail: String
 
             package init(what: String, state: State, detail: String) {
@@ -21,11 +21,11 @@ extension Verdict {
             }
         }
 
-        /// How many were compared, by the noun for them, such as `table` or `row`.
+        /// How many things of each kind were compared, keyed by a noun such as `table` or `row`.
         package let compared: [String: Int]
         /// What is not as it was, one sentence each.
         package let differences: [String]
-        /// What is not as it was, and the case's `mayDiffer` allows.
+        /// The differences that the case's `mayDiffer` allows.
         package let declared: [String]
         /// What was compared only in part or not at all, because it also changes in a healthy lab.
         package let changesByItself: [String]
@@ -35,15 +35,15 @@ extension Verdict {
         package let notRead: [String]
         /// How long the surveys before the fault and after the recovery took together.
         package let seconds: Double
-        /// All that was hit, the gravest first; nil if that was not found out.
+        /// Everything that the fault or the section hit, the most serious first; nil if that was not determined.
         package private(set) var hit: [Hit]?
-        /// What was hit, and is neither shown to be back nor shown to be different, one sentence each.
+        /// What was hit but could not be shown to be either restored or different, one sentence each.
         package private(set) var notSeen: [String]?
-        /// The quiet runs that have shown ``changesByItself``, each by a digest of what it saw, and what was done in it.
+        /// The quiet runs behind ``changesByItself``, each as a digest of what it saw plus what was done in it.
         package var quietRuns: [String]?
-        /// The databases, volumes and data folders that the fault has destroyed, as the table of all data names them.
+        /// The databases, volumes and data folders that the fault destroyed, named as in ``DataTable``.
         package var destroyed: [String]?
-        /// Those of which it has left some files, or of which the case's `mayDiffer` has excused some.
+        /// The destroyed data of which the fault left some files, or of which the case's `mayDiffer` excuses some.
         package var partlyDestroyed: [String]?
 
         /// How many facts of the verdict's reason repeat ``differences`` or ``notSeen``.
@@ -77,7 +77,7 @@ extension Verdict {
             list.prefix(100) + (list.count > 100 ? ["and \(list.count - 100) more"] : [])
         }
 
-        /// How much of what was hit is not shown to be back and is allowed by `mayDiffer`, such as `1 of 6`; nil if none is.
+        /// How many of the hit items differ as `mayDiffer` allows, such as `1 of 6`; nil if no difference is declared.
         package var declaredShare: String? {
             guard !declared.isEmpty else { return nil }
             return hit.map { "\($0.count { $0.state == .declared }) of \($0.count)" } ?? "\(declared.count)"

@@ -52,10 +52,10 @@ extension VerdictList {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// In a brief table, effects and remarks have so many lines together, and the remarks take at most so many of them.
+    /// The line limits of a brief table: for effects and remarks together, and for the remarks alone.
     private static let briefLines = (all: 14, remarks: 5)
 
-    /// All that stands between the rows and the counts.
+    /// The paragraphs between the table's rows and the counts.
     private func paragraphs(_ length: Length) -> [[String]] {
         guard length == .brief, verdicts.allSatisfy({ $0.result == .passed }) else {
             let effects = verdicts.map {
@@ -65,7 +65,7 @@ extension VerdictList {
         }
         var shown = remarks
         if shown.count > Self.briefLines.remarks {
-            // Notes are the first to go, and then the last warnings.
+            // Drop notes first, and then warnings from the end.
             let kept = Self.briefLines.remarks - 1
             let warnings = shown.filter { $0.hasPrefix("warning: ") }.prefix(kept)
             let notes = shown.filter { !$0.hasPrefix("warning: ") }.prefix(kept - warnings.count)
@@ -158,7 +158,7 @@ extension VerdictList {
             : verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)\(unread)" }
         let declared =
             verdict.result == .passed ? verdict.survey?.declaredShare.map { ", \($0) declared" } : nil
-        // The clients' writes alone would read as if nothing were lost.
+        // The count of lost writes alone would hide that the change lost other data.
         let hasLosses = verdict.change.map { $0.count(of: .lost) + $0.count(of: .declared) > 0 } == true
         return [
             name(verdict), verdict.result.rawValue + (declared ?? ""), verdict.longestOutage ?? "-",

@@ -1,8 +1,8 @@
 package import StrictYAML
 
-/// What a manifest says that bears on the bad night of one case.
+/// The manifest's settings that decide which bad-night variants one case has.
 ///
-/// The engine and the gate both derive the variants from this, so that they agree on which there are.
+/// The engine and the gate both derive the variants from this, so that they agree.
 package struct NightTerms: Sendable, Hashable {
     /// The key of a drill or a case that exempts it from variants.
     package static let key = "skipBadNight"
@@ -11,7 +11,7 @@ package struct NightTerms: Sendable, Hashable {
     package private(set) var obstacles: [NightVariant.Kind: String] = [:]
     /// Why the author leaves a variant out.
     package private(set) var exemptions: [NightVariant.Kind: String] = [:]
-    /// The variants that the case itself is exempt from, and not its whole drill.
+    /// The variants that the case's own `skipBadNight` names, not counting its drill's.
     package let ownExemptions: Set<NightVariant.Kind>
 
     /// Reads the entries of a drill and of one of its cases.
@@ -38,7 +38,7 @@ package struct NightTerms: Sendable, Hashable {
 }
 
 extension YAMLNode {
-    /// A text that says why a check is left out; one word, such as `true`, does not.
+    /// Reads the reason for skipping a check; a single word, such as `true`, is refused.
     package func reason() throws(YAMLError) -> String {
         let text = try string().whitespaceNormalised
         guard text.contains(" ") else { throw error("expected the reason, in a sentence, found `\(text)`") }

@@ -1,6 +1,6 @@
 /// A harder form of a case, which is derived from the case and its section.
 package struct NightVariant: Sendable, Hashable {
-    /// What is different that night.
+    /// How the variant differs from the plain case.
     package enum Kind: String, Sendable, CaseIterable {
         /// The backup runs once more after the fault.
         case foundLate = "found late"
@@ -11,11 +11,11 @@ package struct NightVariant: Sendable, Hashable {
     }
 
     package let kind: Kind
-    /// The name of the case that it is derived from.
+    /// The name of the case that the variant is derived from.
     package let plainCase: String
-    /// The only step after which the operator starts over, counted from 1; nil if he does so after each.
+    /// The only step after which the operator starts over, counted from 1; nil to start over after each step.
     package var afterStep: Int?
-    /// Why it is not run; nil if it is.
+    /// Why the variant is not run; nil if it is run.
     package var obstacle: String?
 
     package init(_ kind: Kind, of plainCase: String, afterStep: Int? = nil, obstacle: String? = nil) {
@@ -28,6 +28,6 @@ package struct NightVariant: Sendable, Hashable {
     /// What is different, such as `started over after step 2`.
     package var words: String { kind.rawValue + (afterStep.map { " after step \($0)" } ?? "") }
 
-    /// Its name as a case, such as `table dropped [found late]`.
+    /// The variant's name as a case, such as `table dropped [found late]`.
     package var name: String { "\(plainCase) [\(words)]" }
 }

@@ -1,6 +1,6 @@
-/// The author's word that an operator who starts over skips a step.
+/// A `once` setting: the author's promise that an operator who starts over skips a step.
 package struct OnceRule: Sendable, Hashable {
-    /// What the author is told if the runbook's reader could not know that.
+    /// The message for the author if the step's text does not tell the reader to skip it.
     package static let lackOfWarning =
         "the step has `once`, but its text does not warn the reader; add a sentence such as \"Do not repeat this step.\""
 
@@ -12,10 +12,10 @@ package struct OnceRule: Sendable, Hashable {
 }
 
 extension OnceRule {
-    /// The rule that holds for one of a runbook's steps; nil if none does.
+    /// The `once` rule that applies to a step; nil if there is none.
     ///
-    /// A step's own text is its comments, and all that stands between the step before it and the end of its item. The last
-    /// step under a heading also has the text below it.
+    /// A step's own text is its comments, plus the text from the previous step to the end of its item. The last step under a
+    /// heading also gets the text below it.
     init?(of entry: StepPlan.Entry, among entries: [StepPlan.Entry], in outline: Outline, rules: RuleBook) {
         guard let reason = entry.rule.once,
             let subject = rules.placed.last(where: { $0.rule.once == reason && $0.lines.contains(entry.line) }

@@ -1,4 +1,4 @@
-/// The part of a check that its author has asked for; the rest takes a line.
+/// The part of a runbook check that the user asked about; the rest is summed up in ``asides``.
 package struct CheckAnswer: Sendable {
     /// What is asked.
     package enum Question: Sendable {
@@ -12,7 +12,7 @@ package struct CheckAnswer: Sendable {
 
     /// The sections that were asked about.
     package let sections: [SectionFinding]
-    /// A sentence each for the sections and the drills that were not.
+    /// One sentence about the sections that were not asked about, and one about such drills.
     package let asides: [String]
     /// Whether all that was asked for can be drilled.
     package let isYes: Bool
@@ -28,7 +28,7 @@ package struct CheckAnswer: Sendable {
         }
         sections = all.filter(isAsked).map { section in
             var section = section
-            // Whether each section has a drill is what `map check` says.
+            // `map check` is what reports a section without a drill.
             section.findings.removeAll { $0.message == RunbookCheck.noDrill }
             return section
         }

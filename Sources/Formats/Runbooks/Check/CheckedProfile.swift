@@ -1,7 +1,7 @@
 import Basics
 import Foundation
 
-/// What the check knows of the profile that would play a runbook; what is nil is not checked, and the report says so.
+/// What the check knows about the profile that would drill a runbook; nil parts are not checked, as the report says.
 public struct CheckedProfile {
     /// The names of the placeholders that the sandbox has values for.
     public var bindings: Set<String> = []
@@ -22,7 +22,7 @@ public struct CheckedProfile {
     /// Returns why a line names production, or nil.
     public var addressCheck: (String) -> String? = { _ in nil }
 
-    /// The least weight of a finding that keeps a drill from starting.
+    /// The lowest weight of a finding that keeps a drill from starting.
     package var stoppingWeight = RunbookFinding.Weight.blocking
     /// The words that a step must print, by drill and case.
     package var mustReport: [String: [String: String]] = [:]
@@ -41,7 +41,7 @@ public struct CheckedProfile {
         "argocd", "crictl", "ctr", "docker", "docker-compose", "helm", "k3s", "kubectl", "longhornctl",
     ]
 
-    /// What cannot be checked with this much, in sentences.
+    /// Sentences about what cannot be checked because it is not known.
     public var gaps: [String] {
         var gaps: [String] = []
         if operatorPrograms == nil || machinePrograms == nil {
@@ -72,7 +72,7 @@ public struct ProgramSet: Sendable, Hashable {
         }
     }
 
-    /// What the operator's side has on every host, and these tools.
+    /// The programs that the operator's side has on every host, plus `tools`.
     package static func operatorSide(tools: some Sequence<String>) -> ProgramSet {
         let names = String(decoding: PackageResources.operator_programs_txt, as: UTF8.self).lines
             .filter { !$0.hasPrefix("#") }.flatMap { $0.split(separator: " ") }
@@ -80,13 +80,13 @@ public struct ProgramSet: Sendable, Hashable {
             paths: names.flatMap { ["/usr/bin/\($0)", "/usr/sbin/\($0)"] } + tools.map { "/tools/\($0)" })
     }
 
-    /// Adds what a folder of this host holds, which the sandbox sees at `place`; a missing folder holds nothing.
+    /// Adds the files of a host folder that the sandbox sees at `place`; a missing folder adds nothing.
     public mutating func add(folder: String, at place: String) {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         folders[Self.merged(place[...]), default: []].formUnion(names)
     }
 
-    /// Whether a name or an absolute path is a program; nil for a path in a folder that it does not cover.
+    /// Whether a name or an absolute path is a program; nil for a path in a folder that this set does not cover.
     func has(_ program: String) -> Bool? {
         guard let slash = program.lastIndex(of: "/") else {
             return folders.values.contains { $0.contains(program) }

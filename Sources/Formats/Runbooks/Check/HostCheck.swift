@@ -1,11 +1,11 @@
 /// Finds the hosts that the commands of a section would reach, also by way of a variable.
 struct HostCheck {
-    /// What loops and assignments have given each variable, with their lines.
+    /// The values that loops and assignments have given each variable, with their lines.
     private var variables: [String: [(text: String, line: Int)]] = [:]
 
-    /// The hosts of a block, each at the line that spells it.
+    /// The hosts that a block would reach, each with the line where its name is written.
     mutating func hosts(in block: Block) -> [(host: String, line: Int)] {
-        // The scanner keeps a variable's name only in its short form.
+        // The scanner understands only `$NAME`, so rewrite `${NAME}` to that.
         let text =
             block.script.has("${")
             ? block.script.replacing(/\$\{(\w+)(\[@\])?\}/) { "$\($0.1)" } : block.script
@@ -44,7 +44,7 @@ struct HostCheck {
         return found.filter { Self.isOutside($0.host) }
     }
 
-    /// The hosts that one line spells.
+    /// The hosts that are written in one line.
     static func hosts(in line: String) -> [String] {
         var check = HostCheck()
         return check.hosts(in: Block(file: "", language: "", script: line, firstLine: 1, lastLine: 1)).map(
@@ -74,7 +74,7 @@ struct HostCheck {
         let onlyMention = ["echo", "printf", "grep", "sed", "awk", "jq"]
         var hosts: [String] = []
         for call in calls where call.place != .container && !onlyMention.contains(call.name) {
-            // The name in such a URL is not looked up.
+            // With these options, the host in the URL is not looked up.
             if call.has("--unix-socket", "--resolve", "--connect-to") { continue }
             let words = call.arguments.map { ShellScript.Word(text: $0, range: 0..<0) }
             let operands = call.ownArguments.filter { !$0.hasPrefix("-") }
@@ -87,7 +87,7 @@ struct HostCheck {
             case "ping": hosts += words[...].afterOptions(taking: "cwWis").prefix(1).map(\.text)
             case "psql", "pg_dump", "pg_restore", "pg_isready":
                 hosts += call.arguments.drop { $0 != "-h" }.dropFirst().prefix(1)
-            // What the others run is a call of its own.
+            // Skip wrappers: the command that a wrapper runs is a separate call.
             case _ where call.program.range == calls.last?.program.range || call.isKubectl:
                 hosts += call.ownArguments.flatMap(Self.hosts(inWord:))
             default: break
@@ -96,7 +96,7 @@ struct HostCheck {
         return hosts
     }
 
-    /// The host of a URL, or an IPv4 address that is the word or its value.
+    /// The host of a URL, or the IPv4 address in a word such as `10.0.0.1:80` or `--server=10.0.0.1`.
     private static func hosts(inWord word: String) -> [String] {
         if word.has("://") {
             return word.matches(

@@ -1,9 +1,9 @@
 /// Steps as text for a real shell's parser, with a plain word in the place of each placeholder.
 package struct LintScript: Sendable, Hashable {
     package private(set) var text = ""
-    /// The runbook's line for each of its own.
+    /// The runbook's line number for each line of ``text``.
     private var origins: [Int] = []
-    /// Whether it reads variables from a file, which nobody can see here.
+    /// Whether the script uses `source`, `.` or `eval`, which may set variables that the check cannot see.
     private var sourcesFiles = false
     /// Whether it is typed on a machine, which has none of the operator's variables.
     package let isOnMachine: Bool
@@ -28,9 +28,9 @@ package struct LintScript: Sendable, Hashable {
 
     package var lineCount: Int { origins.count }
 
-    /// The finding for what bash says about one of its lines, counted from 1.
+    /// The finding for bash's complaint about a line of ``text``, counted from 1.
     package func syntaxError(_ complaint: String, line: Int) -> RunbookFinding {
-        // At the end of the text, bash names a line that is not there.
+        // For an error at the end of the text, bash names a line past the end.
         let origin = line > origins.count ? origins.first ?? 1 : self.origin(of: line)
         return RunbookFinding(
             .blocking, .syntax, line: origin,
@@ -38,7 +38,7 @@ package struct LintScript: Sendable, Hashable {
             suggest: .rule(.block, line: origin, "run: never"))
     }
 
-    /// The finding for a variable that is read in one of its lines, counted from 1, and set in none.
+    /// The finding for a variable that is never set but is read in a line of ``text``, counted from 1.
     package func unset(_ name: String, line: Int) -> RunbookFinding {
         let place = isOnMachine ? "this login" : "the section"
         return RunbookFinding(
@@ -58,7 +58,7 @@ extension SectionFinding {
     /// Each block by itself, as bash parses it before it runs.
     package var blockScripts: [LintScript] { steps.compactMap(\.block).map { LintScript([$0]) } }
 
-    /// For each case, all that is typed into one shell, without the blocks for which `isBroken` holds.
+    /// One script for each shell of each case, without the blocks for which `isBroken` is true.
     package func shellScripts(without isBroken: (LintScript) -> Bool) -> [LintScript] {
         runs.flatMap { steps in
             var shells: [[Login]: [Block]] = [:]

@@ -21,9 +21,9 @@ package struct MachineFiles: Sendable {
         machines(withAnyOf: Self.unitFolders.flatMap { ["\($0)/\(name)", "\($0)/\(name).service"] })
     }
 
-    /// The machines that have the folder around a path, as far as it is listed; nil if the list cannot tell.
+    /// The machines that have a path, compared only as deep as paths are listed; nil if the list cannot tell.
     ///
-    /// The last name of a long path is not compared, since a backup's file comes after the lab is built.
+    /// The last name of a long path is not compared, since a backup's file is created after the lab is built.
     func machines(withPath path: String) -> [String]? {
         let names = path.split(separator: "/").prefix { !$0.contains { "*?[{$\u{1}".contains($0) } }
         guard let top = names.first, !Self.unlisted.contains("/\(top)") else { return nil }

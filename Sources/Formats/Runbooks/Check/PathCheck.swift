@@ -1,4 +1,4 @@
-/// Finds the absolute paths of a section that are not where its commands are typed.
+/// Finds the absolute paths in a section that do not exist where their commands run.
 struct PathCheck {
     private let profile: CheckedProfile
     /// The paths that earlier commands may have made on a machine.
@@ -38,7 +38,7 @@ struct PathCheck {
             suggest: .rule(.block, line: line, place))
     }
 
-    /// A note on a path that a machine is to read, and that none had; only the drill shows if a fault or a job makes it.
+    /// A note if a command reads a path that no machine had; only the drill shows whether a fault or a job creates it.
     mutating func onMachine(_ calls: [Call], line: Int) -> RunbookFinding? {
         guard let files = profile.machineFiles else { return nil }
         made += calls.filter { !ReadOnlyCommands.reads($0) }.flatMap(Self.paths)
@@ -83,6 +83,6 @@ struct PathCheck {
 }
 
 extension Array {
-    /// Its element, if it has exactly one.
+    /// The only element; nil unless there is exactly one.
     var only: Element? { count == 1 ? first : nil }
 }

@@ -30,10 +30,9 @@ public enum RunbookCheck {
 
     /// A finding for every section that a drill plays or that has anything to do in it, in the order of the lines.
     ///
-    /// A heading under a section of the map is part of that section, and has a finding of its own only if the map names
-    /// it too. Any other heading is checked without its nested headings, unless those are its numbered steps.
-    /// Headings that are numbered in sequence are checked together.
-    /// Syntax and variables are `ShellLint`'s.
+    /// A heading under a section of the map is part of that section, and has a finding of its own only if the map names it
+    /// too. Any other heading is checked without its nested headings, unless those are its numbered steps. Headings that are
+    /// numbered in sequence are checked together. `ShellLint` checks syntax and variables.
     ///
     /// - Parameter map: The rows of one profile; nil if there is no map, so that no section lacks its drill.
     public static func findings(runbook: Runbook, map: [RecoveryMap.Row]?, profile: CheckedProfile)
@@ -42,7 +41,7 @@ public enum RunbookCheck {
         findings(runbook: runbook, map: map, profile: profile, only: nil)
     }
 
-    /// The same, or only the findings for what some cases play, which are named by drill.
+    /// Like ``findings(runbook:map:profile:)``, but limited to the `chosen` cases, keyed by drill; nil for all.
     package static func findings(
         runbook: Runbook, map: [RecoveryMap.Row]?, profile: CheckedProfile, only chosen: [String: [String]]?
     ) -> [SectionFinding] {
@@ -70,7 +69,7 @@ public enum RunbookCheck {
 }
 
 private struct Checker {
-    /// Headings in a row, and the rows of the map that play them.
+    /// Consecutive headings, and the rows of the map that drill them.
     struct Play {
         let labels: [Label]
         var rows: [RecoveryMap.Row]
@@ -84,7 +83,7 @@ private struct Checker {
     let chosen: [String: [String]]?
     private var builder: SectionBuilder { runbook.builder }
 
-    /// What the map plays, and its rows that have no section.
+    /// The headings that the map's rows drill, and findings for the rows that have no section.
     func plays() -> (plays: [Play], missing: [SectionFinding]) {
         var plays: [Play] = []
         var missing: [SectionFinding] = []
@@ -122,7 +121,7 @@ private struct Checker {
         }
     }
 
-    /// Asks about a drill that follows one numbered step, unless the settings have chosen that.
+    /// Raises a question if a drill follows only one of several numbered headings, unless the settings chose that.
     private func otherSteps(besides labels: [Label], of row: RecoveryMap.Row) -> [RunbookFinding] {
         let chosen = builder.rules.played
         guard chosen[row.drill] == nil, chosen[row.section] == nil, let label = labels.first,
@@ -181,7 +180,7 @@ private struct Checker {
         }
     }
 
-    /// A finding for each value and host that matches nothing, in the file that has it.
+    /// Findings for the entries of `values` and `hosts` that match nothing, grouped by their file.
     func unusedSettings(blocking drills: [String]) -> [SectionFinding] {
         Dictionary(grouping: UnusedSettings(in: builder.outline, rules: builder.rules).problems, by: \.file)
             .sorted { $0.key < $1.key }.map { file, problems in
@@ -212,7 +211,7 @@ private struct Checker {
         return Array(notes.prefix(1))
     }
 
-    /// Headings that no drill plays; nothing if there is nothing to do under them.
+    /// Checks headings that no drill plays; empty if there is nothing to do under them.
     func unplayed(_ labels: [Label]) -> [SectionFinding] {
         var result = check(labels, cases: namedCases(in: labels).map(\.name), drills: [])
         guard result.stepCount > 0 || !result.findings.isEmpty else { return [] }
@@ -251,7 +250,7 @@ private struct Checker {
         return result
     }
 
-    /// The cases that the rules name, each at the first line that it holds for.
+    /// The cases that the rules name, each with the first line where its rule applies.
     private func namedCases(in labels: [Label]) -> [(name: String, line: Int)] {
         guard builder.firstChoice(in: labels) != nil else { return [] }
         var seen: Set<String> = []

@@ -22,13 +22,13 @@ public struct SectionFinding: Sendable, Hashable {
     /// All that was found, by line, notes included.
     public package(set) var findings: [RunbookFinding]
     var part = Part.section
-    /// The cases, if they differ in their steps.
+    /// The names of the cases, if their steps differ.
     var cases: [String] = []
-    /// The steps of each case, as far as cases differ.
+    /// The steps of each of ``cases``, or a single list if all cases have the same steps.
     var runs: [[Step]] = []
     /// The lines of its headings, in the order in which they are played.
     var order: [ClosedRange<Int>] = []
-    /// What its drills demand of its output, in sentences.
+    /// Sentences that say what the section must print for its drills.
     var demands: [String] = []
     /// The variables that the settings give a value.
     var variables: Set<String> = []
@@ -45,7 +45,7 @@ public struct SectionFinding: Sendable, Hashable {
         }
     }
 
-    /// Where a line comes when the section is played.
+    /// A sort key that puts lines in the order in which the section is played.
     private func rank(_ line: Int) -> (Int, Int) { (order.firstIndex { $0.contains(line) } ?? 0, line) }
 
     /// How many steps it has.
@@ -54,7 +54,7 @@ public struct SectionFinding: Sendable, Hashable {
     /// Everything that keeps it from being drilled, by line.
     public var reasons: [RunbookProblem] { problems { !$0.isNote } }
 
-    /// Some of its findings, each with the file's name.
+    /// The findings that match `isMeant`, as problems with the file's name.
     package func problems(where isMeant: (RunbookFinding) -> Bool) -> [RunbookProblem] {
         findings.filter(isMeant).map { RunbookProblem(file: file, line: $0.line, message: $0.message) }
     }
@@ -62,7 +62,7 @@ public struct SectionFinding: Sendable, Hashable {
     /// Whether it has steps, and nothing keeps them from being drilled.
     public var isDrillable: Bool { reasons.isEmpty && stepCount > 0 }
 
-    /// Whether a drill leaves out something between two steps that it plays, so that it tests only a part.
+    /// Whether a drill skips something between two steps that it plays, and so tests only a part of the section.
     package var isPartial: Bool {
         let steps = steps
         guard let first = steps.first, let last = steps.last else { return false }
@@ -71,7 +71,7 @@ public struct SectionFinding: Sendable, Hashable {
         return findings.contains { $0.isLeftOut && start < rank($0.line) && rank($0.line) < end }
     }
 
-    /// How much of each kind is not played; a kind of which all is played is left out.
+    /// How many items of each kind are not played; kinds with a count of zero are left out.
     var omissions: [(kind: RunbookFinding.Omission, count: Int)] {
         RunbookFinding.Omission.allCases.map { kind in (kind, findings.count { $0.omission == kind }) }.filter
         {

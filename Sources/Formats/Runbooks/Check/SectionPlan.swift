@@ -45,7 +45,7 @@ struct SectionPlan {
         return details.isEmpty ? word : "\(word) (\(details.joined(separator: "; ")))"
     }
 
-    /// A line for each step, below the names of the cases that take it if not all do.
+    /// A line for each step; steps that only some cases play come under a header that names those cases.
     private var steps: [String] {
         let all = section.steps.map { (step: $0, rows: Self.rows(of: $0)) }
         let lineWidth = all.flatMap(\.rows).map { "\($0.line)".count }.max() ?? 0
@@ -78,7 +78,7 @@ struct SectionPlan {
             + input.beginnings.map { Row(line: $0.line, place: "in \(input.program)", text: $0.text) }
     }
 
-    /// A line for each message, at the first line that has it.
+    /// One line for each distinct message, at the first runbook line where it occurs.
     private func eachOnce(_ findings: [RunbookFinding]) -> [String] {
         let lines = Dictionary(grouping: findings, by: \.message).mapValues { $0.map(\.line) }
         return findings.filter { lines[$0.message]?.first == $0.line }.map { finding in

@@ -136,7 +136,7 @@ struct StepCheck {
 
     // MARK: Programs
 
-    /// What the operator's side has besides his home; nothing else of a host or a machine is there.
+    /// The folders of the operator's side besides the home folder; nothing else of a host or a machine is there.
     private static let systemFolders = [
         "/usr/", "/bin/", "/sbin/", "/tools/", "/safe/", "/etc/", "/tmp/", "/dev/", "/home/operator/",
     ]
@@ -215,7 +215,7 @@ struct StepCheck {
                 .missingProgram, line,
                 "`\(written)` is not among the profile's files; add it, or correct the path")
         }
-        // A step has written it.
+        // A step creates this script.
         guard !section.source.has(anyOf: [">" + written, "> " + written]) else { return }
         let exists = FileManager.default.fileExists(atPath: "\(section.context.folder)/\(path)")
         guard !exists || !isListed(path) else { return }
@@ -278,7 +278,7 @@ struct StepCheck {
         return true
     }
 
-    /// The machine that alone has a unit or a program of some calls.
+    /// The one machine that has a unit or a program which these calls use; nil if there is no single such machine.
     private func machine(for calls: [Call]) -> String? {
         guard let files = profile.machineFiles else { return nil }
         let units = calls.filter { ["systemctl", "journalctl", "service"].contains($0.name) }.flatMap(
@@ -379,12 +379,12 @@ struct StepCheck {
         }
     }
 
-    /// Whether the operator's `docker` is told of an engine elsewhere.
+    /// Whether `DOCKER_HOST` points the operator's `docker` to a remote engine.
     private var hasEngine: Bool {
         profile.variables.contains("DOCKER_HOST") || section.source.has("DOCKER_HOST")
     }
 
-    /// Whether a doubt about the place is named already, so that the lines after it need none of their own.
+    /// Whether a recent line already has a finding about where commands run, so that this line needs none.
     private func hasLogin(before line: Int) -> Bool {
         section.findings.on(max(0, line - 100)...line, by: \.line).contains {
             $0.kind == .login && $0.weight >= min(.undrillable, profile.stoppingWeight)

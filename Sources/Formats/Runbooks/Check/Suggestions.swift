@@ -1,9 +1,9 @@
-/// Writes the lines of a manifest that would settle a check's findings.
+/// Writes the manifest lines that would resolve a check's findings.
 public enum Suggestions {
     /// A `runbook:` mapping with words in capitals to fill in.
     ///
-    /// What would only settle a note, skip a command for lack of its program, or switch the recovery itself off, is
-    /// commented out.
+    /// A line is commented out if it only resolves a note, skips a command whose program is missing, or turns off the
+    /// recovery itself.
     public static func yaml(for sections: [SectionFinding], of runbook: Runbook) -> String {
         var seen: Set<String> = []
         var groups: [String: [String]] = [:]
@@ -47,14 +47,14 @@ public enum Suggestions {
         case .blocks(let lines, let keys):
             return lines.flatMap { entries(for: .rule(.block, line: $0, keys), in: outline) }
         case .rule(let subject, let line, let keys):
-            // An inline command has no block; its paragraph stands for it.
+            // An inline command has no block, so the rule refers to its paragraph.
             guard let anchor = anchor(subject, at: line, in: outline) ?? anchor(.prose, at: line, in: outline)
             else { return [] }
             return [("steps", anchor + keys.prefix { $0 != ":" }, "- {\(anchor), \(keys)}")]
         }
     }
 
-    /// Whether a suggestion leaves out the last block with which a section changes anything.
+    /// Whether a suggestion skips the only block of a section that changes anything.
     private static func switchesOff(
         _ section: SectionFinding, by suggestion: RunbookFinding.Suggestion, in outline: Outline
     ) -> Bool {
@@ -68,7 +68,7 @@ public enum Suggestions {
             && changing.allSatisfy { (block.line...block.lastLine).contains($0.position) }
     }
 
-    /// The keys by which a rule finds what stands at a line, and nothing else.
+    /// The keys of a rule that matches exactly what is at a line, such as `block: 'vault status', nth: 2`.
     private static func anchor(_ subject: StepRule.Subject, at line: Int, in outline: Outline) -> String? {
         let block = outline.blocks.on(0...line, by: \.line).last.flatMap { $0.lastLine >= line ? $0 : nil }
         let candidates: [String] =

@@ -1,10 +1,10 @@
 import StrictYAML
 
-/// Finds the values and hosts that match nothing in a runbook, which are mostly misspelt.
+/// Finds the values and hosts that match nothing in a runbook; most of them are typos.
 struct UnusedSettings {
     private let outline: Outline
     private let rules: RuleBook
-    /// All that may be typed.
+    /// The text of all code blocks and inline code.
     private let code: String
 
     init(in outline: Outline, rules: RuleBook) {
@@ -13,7 +13,7 @@ struct UnusedSettings {
         code = (outline.blocks.flatMap(\.lines) + outline.prose.flatMap(\.code)).joined(separator: "\n")
     }
 
-    /// Each with the place where it is written.
+    /// One problem for each unused setting, at the place where it is written.
     var problems: [RunbookProblem] {
         rules.settings.isBorrowed
             ? [] : rules.settings.values.compactMap(problem) + rules.settings.hosts.compactMap(problem)
@@ -31,7 +31,7 @@ struct UnusedSettings {
             !rules.settings.values.contains { $0.spellings.contains(text) }
         }
         let nearest = NearestName.to(value.key, among: open) ?? NearestName.to("<\(bare)>", among: open)
-        // A variable may be meant for a program, which reads it unseen.
+        // A program may read a variable from its environment, without the runbook mentioning it.
         guard value.variable == nil || nearest != nil && !code.has("$" + bare) && !code.has("${" + bare)
         else { return nil }
         let hint =

@@ -6,7 +6,7 @@ public struct MapCheck: Sendable {
     public let runbooks: [String: Runbook]
     /// The cases that each drill declares, by the drill's name, where all profiles have the same.
     public let drills: [String: [String]]
-    /// The same by profile, where each has drills of its own.
+    /// The cases of each drill, by profile and then by drill, if each profile has its own drills.
     private var drillsByProfile: [String: [String: [String]]] = [:]
     /// The day for which waivers are checked.
     public let today: Day
@@ -80,7 +80,7 @@ public struct MapCheck: Sendable {
 
     /// What is wrong with the section that a row names; empty if exactly one section has that title.
     public func sectionProblems(of row: RecoveryMap.Row) -> [RunbookProblem] {
-        // The manifest may have the drill play other headings than the one that the map names.
+        // The manifest may point the drill to other headings than the one that the map names.
         if let runbook = runbooks[row.profile],
             (try? runbook.section(titled: row.section, drill: row.drill, case: nil)) != nil
         {
@@ -169,7 +169,7 @@ public struct MapCheck: Sendable {
             guard section.line > coveredUpTo else { return nil }
             let isNamed = named.contains(section.title)
             guard isNamed || !section.isOnlyTitle else { return nil }
-            // Its nested sections are part of it, and are not reported again.
+            // Nested sections are part of this section, and are not reported again.
             coveredUpTo = section.lastLine
             guard !isNamed else { return nil }
             return RunbookProblem(

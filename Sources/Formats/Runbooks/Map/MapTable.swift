@@ -15,8 +15,8 @@ struct MapTable<Column: RawRepresentable<String> & CaseIterable & Hashable> {
         guard let header = lines.first else { return nil }
         let titles = document.children(of: header).map { document.text(of: $0).lowercased() }
         guard titles.contains(mark.rawValue) else { return nil }
-        // Directly below a paragraph, the library gives the header the paragraph's line. So the line is counted back
-        // from the first row.
+        // Directly below a paragraph, the Markdown library gives the header the paragraph's line, so count back from the
+        // first row.
         let line = lines.count > 1 ? document.nodes[lines[1]].line - 2 : document.nodes[header].line
         var complaints: [(Int, String)] = []
         var places: [Column: Int] = [:]

@@ -1,6 +1,6 @@
-/// Asks about the blocks that would run although the words around them warn, or offer a choice.
+/// Raises questions about blocks that would run although the text around them warns or offers a choice.
 ///
-/// A setting that says whether a block is played answers it, and so does the mark of its item.
+/// There is no question if a setting says whether the block is played, or if its item has a mark such as `[AGENT]`.
 struct Doubts {
     private(set) var findings: [RunbookFinding] = []
     private let entries: [StepPlan.Entry]
@@ -14,7 +14,7 @@ struct Doubts {
         var labelled: [Cue: Set<[Int]>] = [:]
         for remark in remarks {
             let blocks = self.entries.on(remark.subject, by: \.step.position)
-            // The labels of one choice are of one kind, and under one heading.
+            // Labels belong to the same choice only if they are of the same kind and under the same heading.
             let above = headings.partitionPoint { $0.line >= remark.line }
             let level = headings[above...].first.flatMap { $0.line == remark.line ? $0.level : nil }
             let parent = headings[..<above].last { $0.level ?? 0 < level ?? .max }
@@ -77,7 +77,7 @@ struct Doubts {
         }
     }
 
-    /// Names the blocks that run whatever the condition above them says.
+    /// Reports the blocks that would run whether or not the condition above them is true.
     private mutating func askAboutCondition(
         _ remark: Remark, of blocks: ArraySlice<StepPlan.Entry>, afterAStep: Bool
     ) {
@@ -93,7 +93,7 @@ struct Doubts {
         }
     }
 
-    /// Whether a script changes something, and has no test of its own that could stand for the condition.
+    /// Whether a script changes something and has no test of its own, such as `if`, that could check the condition.
     private static func changesUntested(_ script: String) -> Bool {
         !script.lines.contains { $0.trimmed.hasPrefix("if ") } && !script.has(anyOf: ["||", "] &&"])
             && !CommandEffect.all(in: script, typedAt: []).isEmpty

@@ -1,8 +1,8 @@
-/// Finds a shell block that is probably the text of a file: typed as it is, it would change nothing.
+/// Finds a shell block that is probably the text of a file, since running it would change nothing.
 struct FileContents {
     let outline: Outline
 
-    /// The beginnings of variables that a shell may have exported already, so that setting one is enough.
+    /// Prefixes of variables that a shell may have exported already, so that a plain assignment has an effect.
     private static let inherited = ["PATH", "KUBECONFIG", "VAULT_", "PG", "ANSIBLE_"]
 
     func finding(for block: CodeBlock, typedAs script: ShellScript) -> RunbookFinding? {
@@ -26,7 +26,7 @@ struct FileContents {
             suggest: .rule(.block, line: block.line, "run: never"))
     }
 
-    /// A file that the paragraph above a block names, and the block does not.
+    /// A file that is named in the paragraph above a block, but not in the block.
     private func file(namedBefore block: CodeBlock) -> String? {
         let code = outline.prose.on(0...block.line, by: \.line).last.flatMap {
             $0.text == block.leadIn ? $0.code : nil

@@ -4,7 +4,7 @@ struct LoginTracker {
     private struct Part {
         let lines: ClosedRange<Int>
         let logins: [Login]
-        /// Whether its last command takes the machine down.
+        /// Whether the part's last command reboots or stops the machine.
         let disconnects: Bool
     }
 
@@ -19,12 +19,12 @@ struct LoginTracker {
     private let sshUsers: [String]?
 
     private var logins: [Login] = []
-    /// How many of the logins an `on` has made; `exit` does not leave those.
+    /// How many of the logins come from an `on` setting; `exit` does not leave those.
     private var base = 0
     private var place: String?
     /// The host in the last prompt; nil after a login or an `exit`, when the next prompt tells the shell's name.
     private var promptHost: String?
-    /// The logins that only a prompt has shown, by host; they hold for the prompt's line alone.
+    /// The logins that are known only from a prompt, by host; they apply only to the prompt's line.
     private var implied: [String: [Login]] = [:]
     private var wasDisconnected = false
     /// The program that is being typed into.
@@ -71,7 +71,7 @@ struct LoginTracker {
         }
     }
 
-    /// The machine of a block after "On `app`:", unless the runbook logs in by itself.
+    /// The machine that text such as "On `app`:" names for a block; nil if the runbook logs in by itself.
     private func machine(namedBefore entry: StepPlan.Entry, _ block: Block) -> String? {
         guard isWide, let machine = entry.place?.onlyMachine, session == nil, logins.isEmpty || place != nil,
             entry.prompts.values.allSatisfy({ $0.host == nil }),
@@ -110,7 +110,7 @@ struct LoginTracker {
         let before = script.statements.prefix { $0.commands != opener?.statement.commands }
         for part in parts(before, of: script, block: block, entry: entry) {
             var step = entry.step
-            // What ssh exits with when the machine goes down under it
+            // ssh exits with 255 when the machine goes down during the session.
             if part.disconnects { step.expectedExits.insert(255) }
             add(step, block: part.lines == all ? block : block.part(part.lines), logins: part.logins)
         }
@@ -124,7 +124,7 @@ struct LoginTracker {
         return block.rest(from: statement.lines.upperBound + 1)
     }
 
-    /// Cuts statements at each login, `exit` and change of prompt; those lines are in no part.
+    /// Splits statements into parts at each login, `exit` and change of prompt; login and `exit` lines are dropped.
     private mutating func parts(
         _ statements: ArraySlice<ShellScript.Statement>, of script: ShellScript, block: Block,
         entry: StepPlan.Entry
@@ -166,7 +166,7 @@ struct LoginTracker {
         steps.append(step)
     }
 
-    /// Starts where an `on` says, unless the block before had the same.
+    /// Logs in to the place that an `on` setting names, unless the previous block had the same `on`.
     private mutating func move(to new: String?, for block: Block) {
         guard new != place else { return }
         place = new
@@ -207,12 +207,12 @@ struct LoginTracker {
                 "the prompt names `\(user)`, but no step has changed to that user; if that matters, set `on: \(user)@\(host)`"
             findings.append(RunbookFinding(.note, .login, line: line, message))
         }
-        // Root's own key is not the operator's, so root's prompt means the lab's user and `sudo`.
+        // The operator has no key for root, so a root prompt means a login as the lab's user and then `sudo`.
         guard prompt.isRoot, current.last?.block != nil else { return current }
         return current + [Self.root(after: current)]
     }
 
-    /// Enters or leaves a shell if the command does.
+    /// Enters or leaves a shell if the command does so, and returns whether it does.
     private mutating func changeShell(
         by command: ShellScript.Command, in script: ShellScript, of block: Block, written: String?
     ) -> Bool {
@@ -254,7 +254,7 @@ struct LoginTracker {
         return true
     }
 
-    /// The standard reading runs the lines after a login on the operator's side, which nobody means.
+    /// Reports logins under the standard reading, which would wrongly run the lines after them on the operator's side.
     private mutating func questionLiteralReading(of script: ShellScript, block: Block, entry: StepPlan.Entry)
     {
         for statement in script.statements {

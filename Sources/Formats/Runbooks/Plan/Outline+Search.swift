@@ -1,8 +1,8 @@
 import StrictYAML
 
-/// Finds the part of a runbook that a setting or the map speaks of.
+/// Finds the part of a runbook that a setting or the map refers to.
 extension Outline {
-    /// A title without what authors decorate it with: its number, emoji, `{#anchor}`, punctuation and capitals.
+    /// A title in lower case, without its number, emoji, `{#anchor}` and punctuation.
     static func bare(_ title: String) -> String {
         let text = title.hasSuffix("}") ? title.prefix { $0 != "{" } : title[...]
         var words = String(text).words.split(separator: " ")[...]
@@ -14,7 +14,7 @@ extension Outline {
         return words.drop { $0.allSatisfy(\.isNumber) }.joined(separator: " ")
     }
 
-    /// The labels with exactly this title, or else those that differ only in decoration; headings go first.
+    /// The labels with exactly this title, or else those with the same ``bare(_:)`` title; headings are preferred.
     func labels(titled title: String) -> [Label] {
         let bare = Self.bare(title)
         let exact = labels.filter { $0.title == title }
@@ -22,13 +22,13 @@ extension Outline {
         return found.contains { $0.level != nil } ? found.filter { $0.level != nil } : found
     }
 
-    /// The heading that was probably meant by a title that none has.
+    /// The heading that was probably meant, for a title that no heading has.
     func nearestHeading(to title: String) -> Label? {
         if let same = labels(titled: title).first { return same }
         if let misspelt = NearestName.to(title, among: headings.map(\.title).filter { $0.count < 200 }) {
             return headings.first { $0.title == misspelt }
         }
-        // "sealed" is to find "Unsealing".
+        // Compare word stems, so that "sealed" finds "Unsealing".
         let stems = Self.bare(title).split(separator: " ").filter { $0.count > 3 }.map {
             String($0.prefix(4))
         }
@@ -47,7 +47,7 @@ extension Outline {
         return "\(name) has no heading \"\(title)\"\(nearest ?? "")"
     }
 
-    /// The lines of each part of a kind that contains a text.
+    /// The line ranges of the headings, paragraphs, blocks or commands that contain a text.
     func matches(_ subject: StepRule.Subject, containing text: String) -> [ClosedRange<Int>] {
         func has(_ line: String) -> Bool {
             line.has(text) || line.has(anyOf: ["  ", "\t"]) && line.whitespaceNormalised.has(text)
@@ -62,7 +62,7 @@ extension Outline {
         case .block: return blocks.filter { $0.lines.contains(where: has) }.map { $0.line...$0.lastLine }
         case .command:
             return blocks.filter { $0.lines.contains(where: has) }.flatMap { block in
-                // The whole statement, or half of it would run.
+                // Match whole statements, or else half of one could still run.
                 let typed = BlockReading(block, isChosen: true).lines
                 return ShellScript(typed.joined(separator: "\n")).statements.map(\.lines)
                     .filter { block.lines[$0].contains(where: has) }
@@ -102,7 +102,7 @@ extension Outline {
         return match
     }
 
-    /// The line of a kind that has most of a text, letter group by letter group; nil if none has half of it.
+    /// The line that has the most three-letter groups of a text; nil if no line has half of them.
     private func nearest(_ subject: StepRule.Subject, to text: String) -> (text: String, line: Int)? {
         let candidates: [(text: String, line: Int)] =
             switch subject {
@@ -117,7 +117,7 @@ extension Outline {
         return scored.filter { $0.1 > 0 && $0.1 * 2 >= groups.count }.max { $0.1 < $1.1 }?.0
     }
 
-    /// What a comment is about: what it is part of, or else the next heading, paragraph or block.
+    /// What a `drillctl:` comment is about: the text that contains it, or else the next heading, paragraph or block.
     func subject(of directive: Directive) -> (kind: StepRule.Subject, lines: ClosedRange<Int>, label: Label?)?
     {
         let from = directive.isInline ? directive.line : directive.line + 1

@@ -1,6 +1,6 @@
-/// Asks about titles, labelled blocks and commented commands that stand side by side and seem to be ways to do the same thing.
+/// Raises questions about neighbouring titles, labelled blocks and commented commands that seem to be alternatives.
 ///
-/// The numbered steps of one procedure are never such ways, and `run`, `cases` or `manual` answers the question.
+/// The numbered steps of one procedure are never alternatives. Setting `run`, `cases` or `manual` answers the question.
 struct ParallelWays {
     private struct Way {
         let title: String
@@ -8,12 +8,12 @@ struct ParallelWays {
         let subject: StepRule.Subject
         let scripts: [String]
         let changes: Set<CommandEffect>
-        /// Whether its title calls it a whole recovery.
+        /// Whether the title names a whole recovery, such as "Partial restore".
         let isWhole: Bool
 
-        /// Whether both load a backup into the same place, or most of what the shorter one does is the same.
+        /// Whether both are whole recoveries, restore to the same place, or share most of the shorter one's changes.
         func repeats(_ other: Way) -> Bool {
-            // The very same commands are a step that is done twice.
+            // Identical commands are a repeated step, not an alternative.
             guard scripts != other.scripts else { return false }
             let shared = changes.intersection(other.changes)
             return isWhole && other.isWhole || shared.contains(where: \.restores)
@@ -21,7 +21,7 @@ struct ParallelWays {
         }
     }
 
-    /// Ways are close to each other, and a file may have thousands of headings.
+    /// How many earlier ways each way is compared with: alternatives are close, and a file may have thousands of headings.
     private static let reach = 8
 
     private(set) var findings: [RunbookFinding] = []

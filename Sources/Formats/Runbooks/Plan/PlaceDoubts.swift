@@ -1,7 +1,7 @@
-/// Asks where a command is typed, when words such as "On the master node" name a place that the command is not in.
+/// Reports commands that do not run where the text says, for example on the operator's side after "On the master node".
 struct PlaceDoubts {
     private(set) var findings: [RunbookFinding] = []
-    /// The lines of the remarks that have been followed, or asked about.
+    /// The lines of the remarks that have been obeyed or already reported.
     private var settled: Set<Int> = []
     /// The index of each remark's finding, by the remark's line, until a login follows it.
     private var asked: [Int: Int] = [:]
@@ -10,19 +10,19 @@ struct PlaceDoubts {
     /// The line at which each command of `make` or Ansible was typed on the operator's side.
     private var ofRepository: [[String]: Int] = [:]
 
-    /// A login or an `exit` does what the words before it say.
+    /// Records a login or an `exit`, which satisfies the remarks before it that name a place.
     mutating func shellChanged(at line: Int, in entry: StepPlan.Entry) {
         settled.formUnion(entry.remarks(aboutPlaceOf: line).map(\.line))
         isFresh = true
         asked = [:]
     }
 
-    /// Takes the commands of the statement that is typed next.
+    /// Checks where the commands of the next statement are typed.
     mutating func typed(
         _ commands: ArraySlice<ShellScript.Command>, at line: Int, in entry: StepPlan.Entry, logins: [Login]
     ) {
         let remarks = entry.remarks(aboutPlaceOf: line).filter { !settled.contains($0.line) }
-        // Setting a variable only prepares the command that the words mean.
+        // Skip assignments: they only prepare the command that the remark is about.
         guard commands.contains(where: { !$0.words.isEmpty && $0.words[0].text != "export" }) else { return }
         defer { isFresh = false }
         askAboutRepetition(of: commands, at: line, in: entry, logins: logins)
@@ -56,7 +56,7 @@ struct PlaceDoubts {
         }
     }
 
-    /// A text seldom says that the operator has logged out before he runs his plays again.
+    /// Reports `make` or Ansible that runs on a machine after it ran on the operator's side: a logout may be missing.
     private mutating func askAboutRepetition(
         of commands: ArraySlice<ShellScript.Command>, at line: Int, in entry: StepPlan.Entry, logins: [Login]
     ) {
@@ -90,7 +90,7 @@ struct PlaceDoubts {
                 suggest: .rule(.block, line: entry.line, "on: \(user)@\(host)")))
     }
 
-    /// Lets one round of suggestions place all the blocks that a remark is about.
+    /// Adds a block to the suggestion for a remark, so that one round of suggestions fixes all of the remark's blocks.
     private mutating func extendSuggestion(for remark: Remark, to entry: StepPlan.Entry) {
         guard let index = asked[remark.line], case .blocks(let lines, let place) = findings[index].suggestion,
             lines.last != entry.line
@@ -107,7 +107,7 @@ struct PlaceDoubts {
 }
 
 extension StepPlan.Entry {
-    /// The last comment that names a place for a line, and the last prose that does.
+    /// The last comment and the last prose that say where a line is typed.
     fileprivate func remarks(aboutPlaceOf line: Int) -> [Remark] {
         [comments.last { $0.namesPlace && $0.reach.contains(line) }, place].compactMap(\.self)
     }

@@ -5,7 +5,7 @@
 struct ProgramSession {
     /// The number of steps before this one.
     let index: Int
-    /// Whether a person has done something else since it began.
+    /// Whether a step without a block has come since the program was opened.
     var isInterrupted = false
     private(set) var findings: [RunbookFinding] = []
     private var step: Step
@@ -17,7 +17,7 @@ struct ProgramSession {
     private var lastLine: Int
     private var input: Step.Input
     private var hasBegun = false
-    /// Whether the last query is not ended yet.
+    /// Whether the last query still lacks its closing semicolon.
     private var goesOn = false
 
     /// - Parameter opening: The lines of the command that opens the program.
@@ -36,7 +36,7 @@ struct ProgramSession {
 
     /// Takes the lines of a block until the program is left.
     ///
-    /// - Returns: The offset of the first line that is not for it; nil if it is still open.
+    /// - Returns: The offset of the first line after the program was left; nil if it is still open.
     mutating func take(_ block: Block, of entry: StepPlan.Entry, operatorHosts: Set<String>) -> Int? {
         let written = block.script.lines.dropLast()
         let hasPrompts = written.contains { Program.query(after: $0) != nil }
@@ -64,7 +64,7 @@ struct ProgramSession {
         return open.isEmpty ? written.count : nil
     }
 
-    /// The step, with every program left.
+    /// Leaves all open programs, and returns the finished step.
     mutating func end() -> Step {
         while !open.isEmpty { leave() }
         step.input = input

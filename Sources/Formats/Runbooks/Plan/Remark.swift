@@ -1,4 +1,4 @@
-/// A title, a paragraph or a comment, with what it says and the lines that it speaks of.
+/// A title, a paragraph or a comment, with its cues and the lines that it is about.
 struct Remark: Sendable {
     enum Position: Sendable {
         case title
@@ -13,9 +13,9 @@ struct Remark: Sendable {
     let text: String
     let cues: Wording.Cues
     let position: Position
-    /// The lines of the blocks that it speaks of, or of the command.
+    /// The lines of the blocks, or of the command, that the remark is about.
     let subject: ClosedRange<Int>
-    /// The lines for which a place that it names holds.
+    /// The lines to which a place named in the remark applies.
     let reach: ClosedRange<Int>
     /// The commands that it quotes.
     var quotes: [String] = []
@@ -24,18 +24,18 @@ struct Remark: Sendable {
 
     var namesPlace: Bool { cues.has(.place) || quotesLogin }
 
-    /// The lab's machine, if it stands right above its blocks and ends with two words such as "On app:".
+    /// The lab's machine, if the remark is right above its blocks and ends with two words such as "On app:".
     var onlyMachine: String? {
         position == .leadIn && cues.has(.place) && !cues.has(.operator) ? cues.closingMachine : nil
     }
 
-    /// Whether it sets a condition, and says nothing stronger.
+    /// Whether the remark states a condition, and neither a warning nor an alternative.
     var isOnlyCondition: Bool { cues.has(.condition) && !cues.has(.warning) && !cues.has(.alternative) }
 
-    /// Whether it warns against doing a step at all; "Do not run this twice" is answered by `once`.
+    /// Whether the remark warns against doing a step at all; "Do not run this twice" does not if the step has `once`.
     func warns(against step: Step) -> Bool { cues.has(.warning) && !(cues.has(.once) && step.once != nil) }
 
-    /// Whether a cue is beyond doubt, by its words and by where they are.
+    /// Whether a cue is beyond doubt, judged by its words and by the remark's position.
     func isCertain(_ cue: Cue) -> Bool {
         cues.isCertain(cue) && (position != .apart || cue == .place && cues.has(.everything))
     }
@@ -58,7 +58,7 @@ extension Remark {
         }
     }
 
-    /// The comments of a block that say something, each about the command that it ends or precedes.
+    /// The comments of a block that have cues, each tied to the command on its line or next to it.
     static func comments(in block: Block, wording: Wording) -> [Remark] {
         let script = ShellScript(block.script)
         return script.comments.compactMap { comment in

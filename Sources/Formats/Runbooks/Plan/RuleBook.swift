@@ -14,12 +14,12 @@ struct RuleBook: Sendable {
     /// The headings that a drill or a title of the map plays, in order.
     private(set) var played: [String: [Label]] = [:]
     private(set) var placed: [Placed] = []
-    /// Mistakes in comments; like others in the text, they stay with their section.
+    /// Mistakes in `drillctl:` comments; like other mistakes in the text, they affect only their own section.
     private(set) var findings: [RunbookFinding] = []
     private var parts: [Int: StepRule] = [:]
     private var commands: [Int: StepRule] = [:]
 
-    /// Places the rules; throws if one of the manifest fits nothing, since it may be all that holds a block back.
+    /// Finds each rule's lines; throws if a manifest rule matches nothing, since a forbidden block might then run.
     init(_ settings: RunbookSettings, for outline: Outline) throws(RunbookError) {
         self.settings = settings
         wording = Wording(adding: settings.languages, lab: settings.lab)
@@ -55,10 +55,10 @@ struct RuleBook: Sendable {
         placed.sort { $0.lines.lowerBound < $1.lines.lowerBound }
     }
 
-    /// What holds for the block or paragraph at a line.
+    /// The rule for the block or paragraph at a line.
     func rule(at line: Int) -> StepRule { parts[line] ?? StepRule() }
 
-    /// What holds for a line of a block.
+    /// The rule for a line of a block, including rules about that single command.
     func rule(forCommandAt line: Int) -> StepRule {
         rule(at: line).overridden(by: commands[line] ?? StepRule())
     }
@@ -70,7 +70,7 @@ struct RuleBook: Sendable {
         }
     }
 
-    /// The settings that bear on some lines, in a fixed spelling; empty if none does.
+    /// The settings that affect some lines, in canonical form; empty if there are none.
     ///
     /// Settings for other sections are left out, so that changing them does not outdate this one's verdict.
     func canonical(for lines: ClosedRange<Int>, text: String) -> [String] {
@@ -88,7 +88,7 @@ struct RuleBook: Sendable {
         return said + values.sorted() + hosts.sorted() + rules
     }
 
-    /// Each line at which what holds changes.
+    /// One entry for each line at which the effective rule changes.
     private func canonicalRules(for lines: ClosedRange<Int>) -> [String] {
         var last = StepRule()
         return lines.compactMap { line in
@@ -116,7 +116,7 @@ struct RuleBook: Sendable {
                 played[try name.string().whitespaceNormalised, default: []].append(label)
             }
         } catch {
-            // A comment above a heading is in the section before, but it is the next one that would run without it.
+            // Report at the next heading: the comment is in the section before, but it configures the one below.
             let line = outline.subject(of: directive)?.label?.line ?? directive.line
             findings.append(
                 RunbookFinding(
@@ -125,7 +125,7 @@ struct RuleBook: Sendable {
         }
     }
 
-    /// Adds a comment's values and hosts; the manifest has the last word, since profiles may share a runbook.
+    /// Adds a comment's values and hosts; the manifest takes precedence, since profiles may share a runbook.
     private mutating func add(_ fields: YAMLMapping, at origin: Origin) throws(YAMLError) {
         for entry in try fields["values"]?.entries() ?? []
         where !settings.values.contains(where: { $0.key == entry.key }) {

@@ -3,7 +3,7 @@ struct SectionBuilder: Sendable {
     let outline: Outline
     let rules: RuleBook
     let plan: StepPlan
-    /// The headings that are numbered in sequence, by the line of each.
+    /// Each sequence of numbered headings, keyed by the line of every heading in it.
     let sequences: [Int: [Label]]
     private let setting: ValueSetting
     private let context: Section.Context
@@ -52,7 +52,7 @@ struct SectionBuilder: Sendable {
         }
     }
 
-    /// One section of some headings in a row; without a case it has the steps of all, and cannot be followed.
+    /// One section from consecutive headings; without a case it has all cases' steps, and cannot run if they differ.
     func section(of labels: [Label], titled title: String, case name: String?, subsections: [Section] = [])
         -> Section
     {
@@ -63,7 +63,7 @@ struct SectionBuilder: Sendable {
             operatorHosts: operatorHosts, sshUsers: rules.settings.lab.users)
         var findings = labels.flatMap { label in
             plan.findings.on(label.lines, by: \.line).filter { finding in
-                // A title that reads like an alternative is none once a drill plays it by itself.
+                // A title that reads like an alternative is no problem if a drill plays that heading on its own.
                 let isOwnTitle =
                     finding.line == label.line && [.alternative, .doNotRun].contains(finding.kind)
                 return !isOwnTitle && (finding.isNote || takes(rules.rule(at: finding.line), name))
@@ -85,7 +85,7 @@ struct SectionBuilder: Sendable {
             context: context)
     }
 
-    /// The first line that only some cases take.
+    /// The first line that only some of the cases play.
     func firstChoice(in labels: [Label]) -> Int? {
         guard !rules.placed.isEmpty else { return nil }
         return labels.lazy.flatMap(\.lines).first { rules.rule(forCommandAt: $0).cases != nil }
@@ -108,7 +108,7 @@ struct SectionBuilder: Sendable {
         return cases.contains(name)
     }
 
-    /// The entry as a case plays it, with a comment in the place of each command that it leaves out.
+    /// The entry as one case plays it, with each skipped command turned into a comment; nil if the case skips it all.
     private func chosen(_ entry: StepPlan.Entry, for name: String?) -> StepPlan.Entry? {
         guard takes(entry.rule, name) else { return nil }
         guard let block = entry.step.block, !rules.placed.isEmpty else { return entry }
@@ -132,7 +132,7 @@ struct SectionBuilder: Sendable {
         }
     }
 
-    /// The hosts that the settings call the operator's, those named like it, and the first one if `ssh` is typed at it.
+    /// The prompt hosts that mean the operator's computer: set so, named like one, or the first host if it runs `ssh`.
     private static func operatorHosts(in plan: StepPlan, aliases: [HostAlias]) -> Set<String> {
         let prompts = plan.entries.flatMap { $0.prompts.sorted { $0.key < $1.key }.map(\.value) }.filter {
             $0.host != nil

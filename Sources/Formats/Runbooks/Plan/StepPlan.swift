@@ -1,4 +1,4 @@
-/// Decides for each block and paragraph of a runbook whether it is a step, and says so wherever it is not.
+/// Decides for each block and paragraph of a runbook whether it is a step, and reports those that are not.
 struct StepPlan: Sendable {
     /// A step before a case is chosen and before logins are followed.
     struct Entry: Sendable {
@@ -6,13 +6,13 @@ struct StepPlan: Sendable {
         var rule: StepRule
         /// The prompts by their line in the runbook.
         var prompts: [Int: Prompt] = [:]
-        /// The line of its fence, or of its paragraph.
+        /// The line of the block's fence, or of the paragraph.
         let line: Int
         /// Whether its block is for a database's client, and never for a shell.
         var isQueries = false
-        /// The comments of its block that say something.
+        /// The comments in the block that have cues.
         var comments: [Remark] = []
-        /// The last title or paragraph that names a place for it.
+        /// The last title or paragraph that says where this step is typed, such as "On the master node:".
         var place: Remark?
 
         var isMarked: Bool { Mark(step.item) != nil }
@@ -24,7 +24,7 @@ struct StepPlan: Sendable {
     private let outline: Outline
     private let rules: RuleBook
     private let isWide: Bool
-    /// The manual step that each line belongs to, by the line of its rule's subject.
+    /// Maps each line of a manual step to that step's first line.
     private var manualLines: [Int: Int] = [:]
     /// Whether the last block that is typed has opened a database's client.
     private var takesQueries = false
@@ -61,7 +61,7 @@ struct StepPlan: Sendable {
         findings = (findings + rules.findings).inOrder
     }
 
-    /// The standard reading refuses nothing that used to run; the wide one runs nothing that is in doubt.
+    /// The weight of a doubt: the wide reading refuses the section, and the standard one only calls it not drillable.
     private var doubt: RunbookFinding.Weight { isWide ? .refused : .undrillable }
 
     private mutating func report(
@@ -88,12 +88,12 @@ struct StepPlan: Sendable {
 
     // MARK: Titles
 
-    /// Adds the ways whose words have not shown already that they are alternatives.
+    /// Adds the findings of ``ParallelWays``, except where the wording has already led to such a finding.
     private mutating func noteParallelWays() {
         let asked = findings.filter { !$0.isNote && [.alternative, .doNotRun].contains($0.kind) }.inOrder
         findings += ParallelWays(among: entries, siblings: siblings, in: outline, rules: rules).findings
             .filter {
-                // What is asked about a command is asked at its comment.
+                // A finding about a command is at its comment, which may be one line above.
                 if case .rule(.command, let line, _) = $0.suggestion {
                     return asked.on(line - 1...line, by: \.line).isEmpty
                 }
@@ -102,7 +102,7 @@ struct StepPlan: Sendable {
             }
     }
 
-    /// A note for each numbered title under which nothing is played, and nothing is noted either.
+    /// A note for each numbered title that has neither a played step nor another note under it.
     private func stepsWithoutCommands() -> [RunbookFinding] {
         let noted = findings.filter { $0.omission != nil }.inOrder
         func isPlayed(_ step: Label) -> Bool { !entries.on(step.lines, by: \.step.position).isEmpty }
@@ -135,7 +135,7 @@ struct StepPlan: Sendable {
         guard rule.run != .never else {
             return omit(.excluded, .notRun, block.line, Self.excluded)
         }
-        // `run: always` for a heading or a paragraph settles its warning, and does not make commands of its output.
+        // Only a rule about the block itself turns output into commands; one about a heading or paragraph does not.
         let isChosen = rules.placed.on(block.line...block.line, by: \.lines.lowerBound)
             .contains { $0.subject == .block && ($0.rule.run == .always || $0.rule.on != nil) }
         if takesQueries, BlockReading.isQueries(block) {
@@ -207,7 +207,7 @@ struct StepPlan: Sendable {
                 .note, .notRun, block.line,
                 "not run: \(first) is treated as output; if it is typed, set `run: always`")
         case .data:
-            // Any other is there to be applied, saved or typed somewhere.
+            // Any other data block is meant to be applied, saved or typed, so skipping it is an omission.
             let isOnlyShown =
                 ["mermaid", "log", "output"].contains(block.language) || manualLines[block.line] != nil
                 || block.item.role == .human
@@ -216,7 +216,7 @@ struct StepPlan: Sendable {
         }
     }
 
-    /// Names what the standard reading would hand to bash although nobody types it.
+    /// Reports prompts and no-break spaces, which the standard reading would pass to bash although nobody types them.
     private mutating func questionLiteralReading(of block: CodeBlock, _ reading: BlockReading) {
         let wide = RunbookFinding.Suggestion.setting("reading", "wide")
         if let first = reading.prompts.keys.min() {
@@ -233,7 +233,7 @@ struct StepPlan: Sendable {
         }
     }
 
-    /// Asks about a block that runs, where its fence or its form says that it might not be meant to.
+    /// Reports a block that would run, although its fence or its content suggests that it should not.
     private mutating func question(_ block: CodeBlock, script: ShellScript, lines: [String], rule: StepRule) {
         if script.statements.isEmpty {
             let hasPrompts = lines.contains { Prompt(root: $0) != nil }
@@ -281,7 +281,7 @@ struct StepPlan: Sendable {
         }
     }
 
-    /// Hands a remark that names a place to the entries that it holds for; a mere mention displaces no other.
+    /// Attaches a remark that names a place to the entries it applies to; a mere mention does not replace such a remark.
     private mutating func notePlace(of remark: Remark) {
         let isMention = !remark.namesPlace && remark.cues.has(.mention) && remark.position != .apart
         guard remark.namesPlace || isMention else { return }
@@ -335,7 +335,7 @@ struct StepPlan: Sendable {
         }
     }
 
-    /// Whether it is an item of a list that says what a command does.
+    /// Whether a paragraph is a list item that only describes what a command does, as after "The script will:".
     private func isDescription(_ prose: Prose) -> Bool {
         guard let above = prose.introduction, rules.wording.cues(in: above).has(.description) else {
             return false
@@ -343,7 +343,7 @@ struct StepPlan: Sendable {
         return !rules.wording.cues(in: prose.text).has(.byHand)
     }
 
-    /// Whether it tells a person to do something that no block does.
+    /// Whether a paragraph tells a person to do something that no block does.
     private func isStep(_ prose: Prose, hasBlock: Bool) -> Bool {
         let cues = rules.wording.cues(in: prose.text)
         guard hasBlock else { return prose.isNumbered || cues.has(.instruction) || cues.has(.byHand) }
@@ -398,7 +398,7 @@ struct StepPlan: Sendable {
     private mutating func add(
         _ item: Step, rule: StepRule, at line: Int, block: Block?, prompts: [Int: Prompt] = [:]
     ) {
-        // All blocks of one manual step have its line, by which its minutes are counted once.
+        // All blocks of one manual step share its line, so that its minutes are counted once.
         let step = Step(
             role: rule.manual == nil ? item.role : .human, item: item.item,
             line: manualLines[line] ?? item.line,

@@ -3,7 +3,7 @@ struct StrayCommands {
     let outline: Outline
     let rules: RuleBook
 
-    /// A note for each, unless a finding names its line already or a setting decides about it.
+    /// A note for each stray command, unless its line already has a finding or is covered by a setting.
     func findings(besides known: [RunbookFinding], played: [Block]) -> [RunbookFinding] {
         let taken = Set(known.map(\.line) + outline.blocks.flatMap { $0.line...max($0.line, $0.lastLine) })
             .union(played.flatMap { $0.firstLine...max($0.firstLine, $0.lastLine) })
@@ -50,7 +50,7 @@ struct StrayCommands {
             .first { Vocabulary.isCommand($0) && Vocabulary.mayBeCommand($0) && !isSentence($0) }
     }
 
-    /// Whether it is prose that happens to begin with a word such as "find" or "while".
+    /// Whether a text is prose that happens to begin with a word such as "find" or "while".
     private func isSentence(_ text: String) -> Bool {
         let words = text.split(separator: " ").map(String.init)
         return words.contains { $0.count > 2 && $0.utf8.last?.isOne(of: ".,:") == true }

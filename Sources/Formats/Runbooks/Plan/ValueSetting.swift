@@ -1,4 +1,4 @@
-/// Sets what is known before a drill into blocks: fixed values, and the lab's machines for other names.
+/// Substitutes what is known before a drill into blocks: fixed values, and the lab's machines for other host names.
 struct ValueSetting: Sendable {
     private let values: Replacement
     private let hosts: Replacement
@@ -7,7 +7,7 @@ struct ValueSetting: Sendable {
     private let forwarded: [String: String]
 
     init(_ settings: RunbookSettings) {
-        // A secret's spelling stands for itself here, so that a shorter fixed one does not replace a part of it.
+        // A secret's placeholder maps to itself here, so that a shorter placeholder does not replace a part of it.
         let pairs = settings.values.flatMap { value in
             value.spellings.map { spelling in
                 if case .fixed(let text) = value.source { (spelling, text) } else { (spelling, spelling) }
@@ -25,7 +25,7 @@ struct ValueSetting: Sendable {
             of: .host)
     }
 
-    /// Lets `ssh -p PORT ADDRESS` lead to the machine behind that port.
+    /// Rewrites `ssh -p PORT ADDRESS` to port 22 of the machine that the port is forwarded to.
     private func withoutForwardedPorts(_ script: String) -> String {
         guard !forwarded.isEmpty else { return script }
         return script.split(separator: "\n", omittingEmptySubsequences: false).map { line in

@@ -1,4 +1,4 @@
-/// What a person would type of a block.
+/// The parts of a block that a person would type.
 struct BlockReading {
     enum Nature {
         case commands
@@ -52,7 +52,7 @@ struct BlockReading {
         }
     }
 
-    /// The lines of a block with commands that read like none, counted from 0; empty if it has no command.
+    /// The lines, counted from 0, that do not look like commands in a block that has commands; otherwise empty.
     static func oddLines(of block: CodeBlock) -> [Int] {
         let starts = ShellScript(block.lines.joined(separator: "\n")).statements.map(\.lines.lowerBound)
         let commands = starts.filter { Vocabulary.isCommand(block.lines[$0]) }
@@ -89,7 +89,7 @@ struct BlockReading {
         ShellScript(lines.joined(separator: "\n")).statements.map { lines[$0.lines.lowerBound] }
     }
 
-    /// Keeps what follows a prompt, up to where the shell would have run it.
+    /// Keeps only the statements after prompts in a pasted session, and blanks the output.
     private mutating func readSession(_ written: [String], startsAsRoot: Bool) {
         var isRoot = startsAsRoot
         lines = written.map { _ in "" }

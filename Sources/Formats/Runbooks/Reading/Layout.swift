@@ -3,16 +3,16 @@
 /// MkDocs indents the content of admonitions and tabs, which CommonMark reads as one block of code; `<details>` and
 /// Docusaurus' `<TabItem>` swallow a fence that follows without a blank line.
 struct Layout {
-    /// An admonition, a tab or an HTML element that is open.
+    /// An admonition, a tab or an HTML element that has not been closed yet.
     private struct Container {
         var title: String
         let line: Int
         let indentation: Int
-        /// Whether a line that is not indented ends it, as in MkDocs; otherwise its closing tag does.
+        /// Whether the container ends at a line that is not indented, as in MkDocs, and not at a closing tag.
         let endsByIndentation: Bool
         let isTab: Bool
         let followsTab: Bool
-        /// How far its content is indented beyond itself; nil until its first line.
+        /// How much further the content is indented than the container; nil until the first line of content.
         var depth: Int?
     }
 
@@ -40,7 +40,7 @@ struct Layout {
         close(from: 0, at: lines.count)
     }
 
-    /// Word processors and web pages leave these where a space was typed.
+    /// Replaces no-break spaces and drops zero-width ones, which word processors and web pages leave in text.
     private static func withPlainSpaces(_ line: String) -> String {
         guard line.has(anyOf: ["\u{A0}", "\u{202F}", "\u{200B}", "\u{FEFF}"]) else { return line }
         let scalars = line.unicodeScalars.filter { $0 != "\u{200B}" && $0 != "\u{FEFF}" }
@@ -70,7 +70,7 @@ struct Layout {
         return String(line)
     }
 
-    /// The line without the indentation of the containers that it is in; it closes those that it has left.
+    /// Removes the open containers' indentation from a line, and closes the containers that the line is outside of.
     private mutating func outdented(_ written: Substring) -> Substring {
         var line = written
         for index in open.indices {

@@ -42,13 +42,13 @@ struct CodeBlock: Sendable {
 /// A paragraph, or a table.
 struct Prose: Sendable {
     let text: String
-    /// Its own lines, and those of its list item and of the blocks that follow it.
+    /// The lines of the paragraph, of its list item, and of the blocks that follow it.
     var lines: ClosedRange<Int>
-    /// What it has in backquotes, or in `<code>`.
+    /// The texts in backquotes or in `<code>`.
     let code: [String]
     /// Whether it begins a numbered item or a task.
     let isNumbered: Bool
-    /// Whether it links to a heading, as an entry of the contents does.
+    /// Whether it is a list item that links to a heading, as in a table of contents.
     let isReference: Bool
     let isMarked: Bool
     let isBold: Bool
@@ -66,7 +66,7 @@ struct Directive: Sendable {
     let line: Int
     /// The YAML after the opening.
     let text: String
-    /// Whether it is part of a paragraph or a heading, and so is about that and not about what follows.
+    /// Whether the comment is inside a paragraph or a heading, and so applies to that instead of to what follows.
     let isInline: Bool
 
     init?(html: String, line: Int, isInline: Bool) {
@@ -88,7 +88,7 @@ struct Outline: Sendable {
     let labels: [Label]
     let blocks: [CodeBlock]
     let prose: [Prose]
-    /// The `[AGENT]` and `[HUMAN]` items that hold no other items, or are a person's.
+    /// All `[HUMAN]` items, and the `[AGENT]` items that contain no other items.
     let markedItems: [Step]
     let directives: [Directive]
     /// The lines of `<pre>` elements.
@@ -104,7 +104,7 @@ struct Outline: Sendable {
         let written = Layout.withoutFrontMatter(source.lines.map { String(SourceText.withoutTerminator($0)) })
         let layout = Layout(written)
         let wide = RunbookReader(lines: layout.lines, name: name)
-        // The standard reading takes the text to the letter, and needs the wide one to name what it leaves out.
+        // The standard reading takes the text literally, but needs the wide one to report what it skips.
         let exact =
             reading == .wide || layout.lines == written ? wide : RunbookReader(lines: written, name: name)
         let fences = exact.blocks.filter(\.isShellFence)
@@ -129,7 +129,7 @@ struct Outline: Sendable {
 
     var headings: [Label] { labels.filter { $0.level != nil } }
 
-    /// A heading reaches to the next of its level or above, and a bold line to the next heading or bold line.
+    /// Makes labels: a heading ends at the next heading of its level or above, a bold line at the next heading or bold line.
     private static func labels(
         of headings: [RunbookReader.Heading], and prose: [Prose], in source: SourceText
     ) -> [Label] {

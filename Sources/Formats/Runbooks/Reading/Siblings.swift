@@ -1,7 +1,7 @@
 /// The titles of one level under one heading, whose order and numbers say how they belong together.
 struct Siblings: Sendable {
     private(set) var labels: [Label]
-    /// The rows of them that are numbered in sequence, and so are the steps of one procedure.
+    /// The runs of titles that are numbered in sequence, and so are the steps of one procedure.
     private(set) var sequences: [[Label]] = []
 
     /// All groups of two or more; bold lines, tabs and the like are siblings of each other, and never of a heading.
@@ -47,7 +47,7 @@ struct Siblings: Sendable {
         }
     }
 
-    /// Whether bare numbers count whole procedures: those have numbered parts, or the same parts as each other.
+    /// Whether numbered titles are whole procedures, not steps: their subheadings are numbered, or repeat.
     private static func areChapters(_ labels: [Label], in outline: Outline, stepWords: Set<String>) -> Bool {
         let parts = labels.flatMap { label in
             outline.labels.on(label.lines, by: \.line).dropFirst().filter { $0.level != nil }.map(\.title)
@@ -58,7 +58,7 @@ struct Siblings: Sendable {
 
 /// The number with which a title begins: "2)", "Step 2:", or the last one of "3.2".
 private struct Number {
-    /// The word before it.
+    /// The word before the number, such as "step".
     let word: String?
     let value: Int
 
@@ -69,7 +69,7 @@ private struct Number {
         // Digits are taken from the bytes, because a keycap emoji is a digit with marks after it.
         let numbers = words.map { Int(String(decoding: $0.utf8.prefix(while: \.isDigit), as: UTF8.self)) }
             .prefix { $0 != nil }.compactMap(\.self)
-        // A larger one is a year, or the code of an error.
+        // A number of 100 or more is a year or an error code.
         guard let last = numbers.last, numbers.allSatisfy({ $0 < 100 }) else { return nil }
         value = last
     }

@@ -1,6 +1,6 @@
 import StrictYAML
 
-/// A name or an address in the runbook, and the one of the lab that takes its place.
+/// A host name or address in the runbook, and the lab's machine that replaces it.
 struct HostAlias: Sendable, Hashable {
     /// The name that stands for the operator's own computer.
     static let operatorSide = "operator"

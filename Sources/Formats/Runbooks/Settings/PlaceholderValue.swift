@@ -7,7 +7,7 @@ package struct PlaceholderValue: Sendable, Hashable {
         case fixed(String)
         /// The name of one of the sandbox's secrets.
         case secret(String)
-        /// A command of the operator's shell that prints it.
+        /// A command that prints the value in the operator's shell.
         case command(String)
     }
 
@@ -41,7 +41,7 @@ package struct PlaceholderValue: Sendable, Hashable {
         source = kind == "secret" ? .secret(try value.string()) : .command(try value.string())
     }
 
-    /// A bare name never replaces an ordinary word: `node: pi1` must leave `kubectl get node` alone.
+    /// What a key replaces; a bare name never replaces an ordinary word, so `node: pi1` leaves `kubectl get node` alone.
     private static func meaning(of key: String) -> (spellings: [String], variable: String?) {
         if let match = key.wholeMatch(of: /\$([A-Za-z_]\w*)|\$\{([A-Za-z_]\w*)\}/) {
             return ([], (match.1 ?? match.2).map(String.init))

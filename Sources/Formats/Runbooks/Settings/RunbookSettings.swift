@@ -1,12 +1,12 @@
 public import StrictYAML
 
-/// What stands beside a runbook's text: the `runbook:` mapping of a profile's manifest.
+/// The settings for a runbook: the `runbook:` mapping of a profile's manifest.
 ///
 /// With the default value a runbook is read and run as if there were no manifest.
 public struct RunbookSettings: Sendable, Hashable {
     /// Which parts of the text are steps.
     public enum Reading: String, Sendable, CaseIterable {
-        /// Fences that say `sh`, `bash` or `shell`, to the letter.
+        /// Only fences marked `sh`, `bash` or `shell`, exactly as written.
         case standard
         /// Whatever a person would type: other fences, indented blocks, lines after a prompt, logins.
         case wide
@@ -47,9 +47,9 @@ public struct RunbookSettings: Sendable, Hashable {
     var languages: [Language] = []
     /// Whether a step must print what a case has under `mustReport`.
     package private(set) var mustReport = true
-    /// Whether they were written for another runbook, so that what fits nothing in this one is no mistake.
+    /// Whether the settings were written for another runbook, so that one which matches nothing is not a mistake.
     package private(set) var isBorrowed = false
-    /// The machines' addresses, by those of production that they replace; they are the lab's and no section's.
+    /// Maps production's addresses to the machines' addresses; this belongs to the lab, not to any section.
     package var replacedAddresses: [String: String] = [:]
     package var lab = LabFacts()
 
@@ -80,9 +80,9 @@ public struct RunbookSettings: Sendable, Hashable {
         rules = try (fields["steps"]?.list() ?? []).map(StepRule.Anchored.init)
     }
 
-    /// The settings for a Markdown file that is drilled in place of their own.
+    /// These settings, for the Markdown file `other` that is drilled instead of the runbook `own`.
     ///
-    /// An edited copy, which still has most of the headings, is held to all of them. Any other file takes those that fit.
+    /// For an edited copy, which still has most of the headings, all settings must match. Any other file uses those that do.
     package func lent(from own: String, to other: String) -> RunbookSettings {
         func titles(_ path: String) -> Set<String> {
             let text = (try? FileText.read(path)) ?? ""
@@ -99,7 +99,7 @@ public struct RunbookSettings: Sendable, Hashable {
 
     package func namesSections(of title: String) -> Bool { played.contains { $0.name == title } }
 
-    /// Takes over what the profile's own settings say about the lab, which holds for any runbook.
+    /// Copies the profile's settings about the lab, which apply to any runbook.
     package mutating func inheritLab(from own: RunbookSettings) {
         networks += own.networks
         languages += own.languages
@@ -113,7 +113,7 @@ public struct RunbookSettings: Sendable, Hashable {
         return files.map { folder + $0 }
     }
 
-    /// How long a command that never ends is watched; nil if commands run to the letter, without such help.
+    /// How long a command that never ends is watched; nil if such commands are not stopped.
     var watchTime: Duration? {
         watch ?? (reading == .wide || shell == .asTyped ? .seconds(10) : nil)
     }

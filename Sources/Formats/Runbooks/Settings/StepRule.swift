@@ -24,33 +24,33 @@ struct StepRule: Sendable, Hashable {
     }
 
     static let keys = ["run", "cases", "on", "manual", "watch", "accept", "once"]
-    /// The findings in which the check may be wrong; the others have a setting that says what is meant.
+    /// The kinds of findings that `accept` may name, since the check can be wrong; the others have their own settings.
     private static let acceptable: [RunbookFinding.Kind] = [
         .missingProgram, .unknownHost, .unsetVariable, .needsPerson, .endless, .background, .syntax, .prompt,
         .login,
     ]
 
     var run: Run?
-    /// The cases that take this part; nil for all.
+    /// The cases that play this part; nil for all.
     var cases: [String]?
-    /// Where it is typed: a machine, `user@machine` or `operator`.
+    /// Where this part is typed: a machine, `user@machine` or `operator`.
     var on: String?
     var manual: ManualStep?
     var watch: Duration?
     /// The kinds of findings that are only notes here.
     var accept: Set<RunbookFinding.Kind> = []
-    /// Why an operator who starts over does not repeat it.
+    /// Why an operator who starts over does not repeat this part.
     var once: String?
 
     /// Whether the author has said if this part is played, so that nothing has to be guessed from its words.
     var decides: Bool { run != nil || cases != nil || manual != nil }
 
-    /// What a doubt about playing this part weighs; before `schema: 4`, `on` answered it too.
+    /// The weight of a doubt about playing this part; with `on` it is only a question, which stops runs from `schema: 4` on.
     func weight(ofDoubt usual: RunbookFinding.Weight) -> RunbookFinding.Weight {
         on == nil ? usual : .question
     }
 
-    /// This rule, with whatever a rule about a smaller part says otherwise.
+    /// This rule, overridden by the keys that a rule about a smaller part sets.
     func overridden(by inner: StepRule) -> StepRule {
         StepRule(
             run: inner.run ?? run, cases: inner.cases ?? cases, on: inner.on ?? on,
@@ -120,6 +120,6 @@ extension StepRule.Anchored {
 }
 
 extension String {
-    /// The text after its length, so that no two lists of texts join to the same one.
+    /// The text prefixed with its length, such as `3:abc`, so that different lists never join to the same string.
     var delimited: String { "\(utf8.count):\(self)" }
 }

@@ -1,6 +1,6 @@
 /// A script with what a person adds by hand: Ctrl-C for a watch, and a second window for a forwarded port.
 ///
-/// Its lines stay where they are. It may call the two functions of `helpers`.
+/// The script keeps its line numbers. It may call the two functions of `helpers`.
 package struct AdaptedScript: Sendable {
     /// Bash's definitions of those functions, on one line.
     package static let helpers = #"""
@@ -13,10 +13,10 @@ package struct AdaptedScript: Sendable {
 
     package let text: String
     package private(set) var wantsTerminal = false
-    /// Whether processes may outlive it.
+    /// Whether the script starts processes that may outlive it.
     package private(set) var startsJobs = false
     package private(set) var forwardsPort = false
-    /// What was added, in words, by line from 0.
+    /// A description of each addition, with its line counted from 0.
     package private(set) var changes: [(line: Int, words: String)] = []
 
     package init(_ source: String, watch: Duration) {
@@ -43,7 +43,7 @@ package struct AdaptedScript: Sendable {
                     changes.append((line, "runs in the background until the section ends"))
                 }
             } else if command.backgroundEnd == nil, calls.contains(where: \.neverEnds) {
-                // Only root may end what `sudo` has started, so `timeout` goes behind it.
+                // Only root can stop what `sudo` started, so `timeout` goes after `sudo`.
                 let bounded = first.name == "sudo" && calls.count > 1 ? calls[1] : first
                 insert("__drill_watch ", at: first.program.range.lowerBound)
                 let terminal = calls.contains { $0.name == "watch" } ? "env TERM=\"${TERM:-dumb}\" " : ""

@@ -5,7 +5,7 @@ extension Call {
         "cfdisk", "raspi-config", "nmtui", "$EDITOR",
     ]
 
-    /// Whether it shows something until Ctrl-C.
+    /// Whether the call runs until Ctrl-C, as `tail -f` does.
     var neverEnds: Bool {
         guard !isBounded else { return false }
         let follows = hasFlag("f") || has("--follow", "--follow=true")
@@ -53,7 +53,7 @@ extension Call {
             || (isKubectl || ["systemctl", "ansible-vault", "sops"].contains(name)) && has("edit")
     }
 
-    /// Whether it waits for commands, so that the lines after it are meant for it.
+    /// Whether the call opens a prompt, so that the lines after it are meant as its input.
     var opensShell: Bool {
         guard !hasInput else { return false }
         if Self.shells.contains(name) {
@@ -75,14 +75,14 @@ extension Call {
     /// Whether it is a database's client.
     var takesQueries: Bool { ["psql", "mysql", "mariadb", "redis-cli"].contains(name) }
 
-    /// Whether what it runs can read what it is given.
+    /// Whether the call passes its standard input on to the command that it runs.
     var passesInputOn: Bool {
         if name == "ssh" { return !arguments.contains("-n") }
         return !isKubectl && !isDocker || hasFlag("i") || has("--stdin", "--interactive", "compose", "rsh")
             || name == "docker-compose"
     }
 
-    /// Whether it takes its work to another machine, or into a container, by itself.
+    /// Whether the call itself reaches another machine or a container, as `ssh` does.
     var goesElsewhere: Bool {
         place != .here || ["ssh", "scp", "rsync", "ansible", "ansible-playbook", "talosctl"].contains(name)
             || opensShell
@@ -98,7 +98,7 @@ extension Call {
     /// Whether it needs a container engine on the computer where it is typed.
     var needsEngine: Bool { isDocker && !has("-H", "--host", "--context", "--remote") }
 
-    /// What it asks a person for; nil if nothing.
+    /// What the call asks a person for, such as `a password`; nil if nothing.
     var question: String? {
         let operands = arguments.filter { !$0.hasPrefix("-") }
         switch name {
@@ -124,7 +124,7 @@ extension Call {
             || name.hasPrefix("mkfs")
     }
 
-    /// Whether it ends every login on its machine.
+    /// Whether the call reboots or stops its machine, which ends every login there.
     var stopsMachine: Bool {
         place == .here
             && (["reboot", "poweroff", "halt"].contains(name) || name == "shutdown" && has("now")

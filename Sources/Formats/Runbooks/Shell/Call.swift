@@ -3,7 +3,7 @@ struct Call {
     enum Place: Equatable {
         /// Where the command is typed.
         case here
-        /// Behind `ssh`.
+        /// On another host, through `ssh`.
         case host
         /// Inside a container or a chroot, whose programs and names the check cannot know.
         case container
@@ -21,7 +21,7 @@ struct Call {
     /// The program's name without its folder.
     var name: String { program.text.lastName }
 
-    /// Programs that run the rest of their arguments, with the options of theirs that take a value.
+    /// Programs that run the rest of their arguments, each with the letters of its options that take a value.
     private static let wrappers = [
         "sudo": "ugCDhpRrTtU", "doas": "uC", "env": "uCS", "timeout": "sk", "nice": "n", "ionice": "cn",
         "nohup": "", "setsid": "", "stdbuf": "ioe", "exec": "a", "watch": "n", "xargs": "IndPLsEa",
@@ -94,7 +94,7 @@ struct Call {
         else { return nil }
         if let dashes = rest.firstIndex(where: { $0.text == "--" }) { return rest[(dashes + 1)...] }
         guard rest[verb].text == "exec" else {
-            // Where the image's name ends cannot be told without knowing every option.
+            // The end of the image's name cannot be found without knowing every option.
             return Self.shells.contains(rest.last?.text.lastName ?? "")
                 ? rest.suffix(1) : nil
         }
@@ -145,7 +145,7 @@ extension String {
         hasPrefix("-") && count <= 5 && dropFirst().allSatisfy(\.isLetter) && contains(letter)
     }
 
-    /// A path's last name.
+    /// The last component of a path.
     var lastName: String { has("/") ? split(separator: "/").last.map(String.init) ?? "" : self }
 
     /// The host of `user@host`.

@@ -1,4 +1,4 @@
-/// What a command changes, and with which program, apart from the backup that it takes its data from.
+/// What a command changes, and with which program, ignoring which backup it reads.
 ///
 /// Two ways to do the same thing make the same changes.
 struct CommandEffect: Hashable {
@@ -9,7 +9,7 @@ struct CommandEffect: Hashable {
     /// Whether it names a backup.
     let restores: Bool
 
-    /// Programs that do the same for another format.
+    /// Maps each program to an equivalent one, so that `pg_restore` and `psql` count as the same.
     private static let families = [
         "pg_restore": "psql", "mariadb": "mysql", "gunzip": "gzip", "cp": "rsync", "scp": "rsync",
     ]

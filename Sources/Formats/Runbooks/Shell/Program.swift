@@ -1,10 +1,10 @@
 /// A program that a person starts and then types into: a database's client, or a shell in a container or a chroot.
 struct Program: Sendable {
-    /// What the plan calls it.
+    /// The name in the plan: the client's name, `container` or `chroot`.
     let name: String
     /// Whether it takes a shell's commands; otherwise it takes queries.
     let isShell: Bool
-    /// Its command without the options that ask for a terminal, since its lines come from a here-document.
+    /// The command that starts the program, without `-t` and `--tty`: its input is a here-document, not a terminal.
     let command: String
 
     /// Nil if the command opens no such program, or not in a way that can be followed.
@@ -20,7 +20,7 @@ struct Program: Sendable {
         else { return nil }
         name = !isShell ? last.name : calls.contains { $0.name == "chroot" } ? "chroot" : "container"
         let text = script.text(command.range)
-        // To a database's client `-t` means something else, and it is not in a container's command without `-i`.
+        // Remove `-t` only if it asks for a terminal: to a database's client it means something else.
         self.command =
             calls.contains(where: \.wantsTerminal)
             ? text.replacing(/\ -(it|ti)(?=\s|$)/, with: " -i").replacing(/\ (-tt?|--tty)(?=\s|$)/, with: "")
@@ -34,7 +34,7 @@ struct Program: Sendable {
         return line.prefixMatch(of: prompt).map { String(line[$0.range.upperBound...]) }
     }
 
-    /// Whether a line leaves it.
+    /// Whether a line exits the program, as `exit` or `\q` does.
     func isLeft(by line: String) -> Bool {
         let words = line.prefix { $0 != "#" && $0 != ";" }.trimmed.lowercased()
         return (isShell ? ["exit", "logout"] : ["\\q", "quit", "exit"]).contains(words)

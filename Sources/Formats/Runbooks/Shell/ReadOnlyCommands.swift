@@ -1,6 +1,6 @@
-/// Tells a step that is there for the reader from one that changes something for no reason.
+/// Recognises commands that only read, to tell a step that informs the operator from one that changes something.
 ///
-/// It takes whatever it does not know for a change. It only words findings, and never decides what is drilled.
+/// An unknown command counts as a change. The result only affects findings, and never decides what is drilled.
 package enum ReadOnlyCommands {
     private static let programs: Set = [
         "[", "cat", "cd", "cmp", "curl", "cut", "date", "df", "diff", "du", "echo", "getent", "grep", "head",
@@ -15,10 +15,10 @@ package enum ReadOnlyCommands {
         "systemctl": ["status", "is-active", "list-timers"],
         "git": ["log", "status", "ls-remote", "fsck", "show"],
     ]
-    /// What may stand before a verb: the options that take a value, and the names of groups of verbs.
+    /// The options that take a value; they may come before a verb, as may the words in `groups`.
     private static let valued: Set = ["-n", "-C", "-f", "-p", "--namespace", "--context", "--kubeconfig"]
     private static let groups: Set = ["rollout", "compose", "container", "kv", "policy", "secrets", "auth"]
-    /// The options with which a program that reads changes something: its letters, and how its long ones begin.
+    /// The options that make a read-only program change something: short letters, and prefixes of long options.
     private static let changing: [String: (letters: String, words: [String])] = [
         "curl": ("XdTFOo", ["--output", "--data", "--request", "--upload", "--form", "--json"]),
         "date": ("s", ["--set"]), "sort": ("o", ["--output"]),

@@ -10,12 +10,12 @@ struct ShellScanner {
         var loops = 0
         /// Whether the last operator was `|`, `&&` or `||`.
         var goesOn = false
-        /// The commands that a `&` would send to the background begin here.
+        /// The index of the first command that a `&` would send to the background.
         var firstOfJob = 0
         /// Words are skipped up to this one: the `in` of a `case`, the `]]` of a test.
         var skipsTo: String?
         var isInPattern = false
-        /// Whether the words are those of a `for`, and no command.
+        /// Whether the words belong to the header of a `for` loop, not to a command.
         var isHeader = false
     }
 

@@ -2,8 +2,8 @@ import Basics
 
 /// The commands of a script, as far as they can be told without running it.
 ///
-/// This is no judge of syntax, which is left to bash. It finds where a word is a command, where a statement ends and
-/// what is a comment, in any text and without a subprocess, because the gate reads runbooks too.
+/// This type does not check syntax; bash does. It finds command words, statement ends and comments in any text, and needs no
+/// subprocess, because the gate reads runbooks too.
 struct ShellScript {
     struct Word {
         /// The word without its quotes; expansions stay in it.
@@ -11,7 +11,7 @@ struct ShellScript {
         /// Offsets into the script's UTF-8.
         let range: Range<Int>
 
-        /// Whether it is known before the script runs.
+        /// Whether the word's value is known before the script runs.
         var isLiteral: Bool { !text.utf8.contains { $0.isOne(of: "$*") || $0 == ShellScript.mask } }
     }
 
@@ -32,11 +32,11 @@ struct ShellScript {
         var isLoopCondition = false
         /// The offset after the `&` that sends it to the background.
         var backgroundEnd: Int?
-        /// Whether its statement has nothing else.
+        /// Whether this is the only command of its statement.
         var isAlone = false
     }
 
-    /// What a person types before the shell runs anything: one line, or more if it goes on.
+    /// The input that the shell reads before it runs anything: one line, or several if the command continues.
     struct Statement {
         /// Counted from 0.
         let lines: ClosedRange<Int>
@@ -60,7 +60,7 @@ struct ShellScript {
     let writesFile: Bool
     private let lineStarts: [Int]
 
-    /// Each check of each case asks about the same blocks.
+    /// A cache by script text, since every check of every case scans the same blocks.
     private static let scanned = Memo<ShellScript>()
 
     init(_ script: String) { self = Self.scanned(script, ShellScript.init(scanning:)) }
@@ -109,7 +109,7 @@ struct ShellScript {
 }
 
 extension Array {
-    /// The index of the first element that passes a test which all after it pass too; `count` if none does.
+    /// The index of the first element that passes, by binary search (all later ones must pass too); `count` if none does.
     func partitionPoint(_ passes: (Element) -> Bool) -> Int {
         var low = 0
         var high = count
@@ -120,7 +120,7 @@ extension Array {
         return low
     }
 
-    /// The elements on some lines, of an array that is sorted by line.
+    /// The elements within a range of lines; the array must be sorted by line.
     func on(_ lines: ClosedRange<Int>, by line: (Element) -> Int) -> ArraySlice<Element> {
         self[partitionPoint { line($0) >= lines.lowerBound }..<partitionPoint { line($0) > lines.upperBound }]
     }

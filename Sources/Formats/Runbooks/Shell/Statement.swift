@@ -1,4 +1,4 @@
-/// What a person types before the shell runs anything, by its place in the runbook.
+/// The input that the shell reads before it runs anything, with its lines in the runbook.
 package struct Statement: Sendable {
     package let lines: ClosedRange<Int>
     /// How many of its commands have a status of their own; a pipeline or a list with `&&` has one.

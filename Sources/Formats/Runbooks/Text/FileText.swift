@@ -38,7 +38,7 @@ enum FileText {
         return try decode(bytes, name: path)
     }
 
-    /// The text of UTF-8 bytes, or the line of the first byte that is not.
+    /// Decodes UTF-8; throws with the line of the first invalid byte.
     static func decode(_ bytes: [UInt8], name: String) throws(RunbookError) -> String {
         if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
             throw RunbookError(file: name, line: 1, "is UTF-16; save it as UTF-8")

@@ -1,6 +1,6 @@
 /// Replaces several texts at once, the longest first, and never inside a longer name.
 package struct Replacement: Sendable {
-    /// What may not touch a text for it to count as standing alone.
+    /// The kind of text, which decides which neighbouring characters prevent a match.
     package enum Kind: Sendable {
         /// `YYYYMMDD` is found in `vault-YYYYMMDD.snap`, but not in `$YYYYMMDD`.
         case placeholder

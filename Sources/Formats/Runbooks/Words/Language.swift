@@ -3,29 +3,29 @@ import StrictYAML
 
 /// What a sentence may say about the commands near it; the raw values are the keys of a language's table.
 enum Cue: String, Sendable, CaseIterable {
-    /// They are typed somewhere: "On the master node:".
+    /// The commands are typed in a certain place: "On the master node:".
     case place
-    /// It only names a machine: "Free the disk on pi2".
+    /// The sentence only mentions a machine: "Free the disk on pi2".
     case mention
-    /// That place is the operator's own computer.
+    /// The named place is the operator's own computer.
     case `operator`
-    /// It holds for all that follows.
+    /// The sentence applies to everything that follows.
     case everything
-    /// It speaks of the block before it.
+    /// The sentence is about the block before it.
     case above
     case warning
-    /// They must not be repeated.
+    /// The commands must not be repeated.
     case once
-    /// They are a second way to do the same.
+    /// The commands are a second way to do the same thing.
     case alternative
-    /// It labels one of several ways, if another label is near: "For workers:".
+    /// The sentence labels one of several ways, if another label is near: "For workers:".
     case variant
-    /// The same, where the label calls itself a way: "Quick method:".
+    /// Like `variant`, but the label calls itself a way: "Quick method:".
     case option
     /// A title that names one of several whole recoveries: "Partial restore".
     case way
     case condition
-    /// The list after it says what a command does: "The script will:".
+    /// The list after the sentence says what a command does: "The script will:".
     case description
     /// A person is to do something.
     case instruction
@@ -35,34 +35,34 @@ enum Cue: String, Sendable, CaseIterable {
     case command
     /// What follows is output.
     case output
-    /// It only looks like a place or a label: "For example:".
+    /// The sentence only looks like a place or a label: "For example:".
     case unless
 }
 
 /// The table of one language.
 struct Language: Sendable, Hashable {
-    /// A row of words, of which some may vary.
+    /// A sequence of words, of which some may vary.
     struct Phrase: Sendable, Hashable {
         let cue: Cue
         /// For each position, the words or signs that may be there.
         let parts: [Set<String>]
-        /// Whether it leaves no doubt.
+        /// Whether the phrase proves its cue beyond doubt.
         let isCertain: Bool
     }
 
-    /// Its frequent words, by which it is recognised.
+    /// The language's frequent words, by which it is recognised.
     let common: Set<String>
     /// Words that may precede a sentence without changing it.
     let fillers: Set<String>
     let machines: Set<String>
     /// Words that make the number after them that of a step.
     let steps: Set<String>
-    /// Beginnings of words that ask to be replaced, in lower case.
+    /// Prefixes that mark a word as a placeholder, in lower case.
     let placeholders: [String]
     /// The phrases by their first word.
     private(set) var phrases: [String: [Phrase]] = [:]
 
-    /// Those that come with the program.
+    /// The languages that come with the program.
     static let builtIn: [Language] = {
         let text = String(decoding: PackageResources.languages_yml, as: UTF8.self)
         do { return try YAMLNode(parsing: text, file: "languages.yml").entries().map(Language.init) } catch {
@@ -97,7 +97,7 @@ struct Language: Sendable, Hashable {
         }
     }
 
-    /// The words, also as they are typed without accents; "à" and "où" would become other words.
+    /// The words plus their spellings without accents, except short ones: "à" and "où" would become other words.
     private static func withPlainSpellings(_ words: [String]) -> Set<String> {
         Set(
             words

@@ -2,7 +2,7 @@ import Basics
 
 /// Finds the phrases of some languages in prose.
 ///
-/// They only make the check ask. The one exception is "On app:" with the name of one of the lab's machines.
+/// A phrase only leads to a finding, and never changes what runs. The one exception is "On app:" with a lab machine's name.
 struct Wording: Sendable {
     /// The cues of a text.
     struct Cues: Sendable {
@@ -11,7 +11,7 @@ struct Wording: Sendable {
         fileprivate(set) var needsLabName = false
         /// The lab's machine, if the text names exactly one.
         fileprivate(set) var machine: String?
-        /// The lab's machine, if the last sentence says only that something is done there, and ends with a colon.
+        /// The lab's machine, if the text ends with a sentence such as "On app:".
         fileprivate(set) var closingMachine: String?
 
         var isEmpty: Bool { found.isEmpty }
@@ -36,16 +36,16 @@ struct Wording: Sendable {
         }
     }
 
-    /// What is said about a block is said early, and a file may have megabytes.
+    /// How many characters of a text are read: what matters about a block comes early, and a file may have megabytes.
     private static let longest = 1_000
     /// How many words `*` stands for at most.
     private static let widestGap = 6
 
     let languages: [Language]
     let machines: [String: String]
-    /// These spell the names of the lab's machines and groups like a host that every language knows.
+    /// Replace the names of the lab's machines and groups with `host1`, which every language recognises as a host.
     private let asHosts: (machines: Replacement, groups: Replacement)
-    /// What was found in each text and each script with these languages.
+    /// Caches of what was found in each text and each script with these languages.
     private let known = Memo<Cues>()
     let standIns = Memo<[(Range<Int>, Block.Likelihood)]>()
 
@@ -117,7 +117,7 @@ struct Wording: Sendable {
         // A few labels and keywords have none of the frequent words, in any language.
         let hasSentence =
             words.count >= 20 || words.count >= 6 && tokens.split { !$0.isWord }.contains { $0.count >= 5 }
-        // Some scripts have no spaces.
+        // Some writing systems have no spaces.
         let isLong = hasSentence || words.contains { $0.text.utf8.count > 2 * max(8, $0.text.count) }
         return !isLong
             || languages.contains { language in

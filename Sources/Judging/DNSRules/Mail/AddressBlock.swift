@@ -3,7 +3,7 @@ import Foundation
 /// An IPv4 or IPv6 network, as SPF writes it.
 struct AddressBlock: Hashable {
     let isIPv6: Bool
-    /// The bits with which all its addresses begin.
+    /// The leading bits that all addresses of the network share.
     private let prefix: [Bool]
 
     /// Nil if the address is not of that family, or the length does not fit it.
@@ -15,7 +15,7 @@ struct AddressBlock: Hashable {
         prefix = (0..<(length ?? bytes.count * 8)).map { bit in bytes[bit / 8] & (0x80 >> (bit % 8)) != 0 }
     }
 
-    /// Whether it is at least half of the internet.
+    /// Whether the network covers at least half of all addresses.
     var isEveryone: Bool { prefix.count <= 1 }
 
     func contains(_ other: AddressBlock) -> Bool {

@@ -5,7 +5,7 @@ import Foundation
 struct DKIMRecord {
     private let tags: TagList
 
-    /// What says in DER that a key is one of RSA.
+    /// The DER bytes that identify a key as RSA.
     private static let rsaAlgorithm = Data([0x2A, 0x86, 0x48, 0x86, 0xF7, 0x0D, 0x01, 0x01, 0x01, 0x05, 0x00])
 
     init(_ text: String) { tags = TagList(text) }
@@ -13,7 +13,7 @@ struct DKIMRecord {
     /// The key in Base64; empty if it is revoked.
     var key: String? { tags["p"]?.filter { !$0.isWhitespace } }
 
-    /// Why no signature could be checked with it.
+    /// The reasons why no signature could be checked with this record.
     var problems: [RecordProblem] {
         var reasons = [keyProblem].compactMap(\.self)
         if let version = tags["v"], version != "DKIM1" || tags.names.first != "v" {
@@ -55,7 +55,7 @@ struct DKIMRecord {
         }
     }
 
-    /// The RFC asks for a bare key, but nearly everyone publishes it as a bit string after the name of its algorithm.
+    /// Unwraps a key: the RFC asks for a bare one, but nearly everyone publishes a bit string after the algorithm's id.
     private static func bareKey(in der: Data) -> Data {
         guard let algorithm = der.range(of: rsaAlgorithm) else { return der }
         let bitString = der[algorithm.upperBound...]

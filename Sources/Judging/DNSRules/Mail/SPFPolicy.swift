@@ -16,11 +16,11 @@ struct SPFPolicy {
 
     private(set) var senders: [Sender] = []
     private(set) var allowsEveryone = false
-    /// An outside `include` counts as one, although it may need more.
+    /// The number of DNS lookups; an `include` of another zone counts as one, although it may need more.
     private(set) var lookups = 0
     /// The records that were read.
     private(set) var sources: [ZoneRecord] = []
-    /// The senders that an earlier term has turned away.
+    /// The senders that an earlier term has denied.
     private var denied: [Sender] = []
     private let zone: Zone
 

@@ -44,10 +44,10 @@ struct SPFRecord {
         }
     }
 
-    /// Whether a text was meant as such a record, even if it is no valid one.
+    /// Whether a text was meant as an SPF record, even if it is not valid.
     static func isMeant(by text: String) -> Bool { text.prefixMatch(of: /(?i)\W*v=spf1/) != nil }
 
-    /// Mail servers ignore these.
+    /// Whether a word is a valid but unknown modifier, which mail servers ignore.
     private static func isUnknownModifier(_ word: String) -> Bool {
         guard let modifier = word.wholeMatch(of: /(?!redirect=|exp=)[a-z][a-z0-9_.-]*=(.*)/) else {
             return false

@@ -3,7 +3,7 @@ import Foundation
 /// The one zone at Cloudflare in which a plan may change anything.
 package struct ThrowawayZone: Sendable {
     let id: String
-    /// Its domain, by which a zone that is yet to be created is recognized.
+    /// The zone's domain, which identifies a zone that the plan has yet to create.
     let name: String?
 
     /// Names a zone by its `zone_id`, and optionally by its domain.
@@ -19,7 +19,7 @@ package enum MailRole: String, Sendable, Encodable {
     case spf = "SPF"
     case dkim = "DKIM"
     case dmarc = "DMARC"
-    /// That of a server which an MX record names.
+    /// The address record of a server that an MX record names.
     case address
 
     fileprivate var topic: ZoneIssue.Topic { ZoneIssue.Topic(rawValue: rawValue) ?? .name }
@@ -50,7 +50,7 @@ package enum MailRole: String, Sendable, Encodable {
 struct DNSChange {
     private enum Kind {
         case record, zone, inZone
-        /// DNS of which the plan does not tell whether it is in a zone at Cloudflare.
+        /// A DNS resource that the plan does not show to be in a zone at Cloudflare.
         case elsewhere
     }
 
@@ -98,7 +98,7 @@ struct DNSChange {
             mail: role(.before) ?? role(.after))
     }
 
-    /// Why it is not confined to the throwaway zone; nil if it is, both before and after.
+    /// Why the change is not confined to the throwaway zone; nil if it is, both before and after.
     var zoneRefusal: String? {
         guard let zone else { return "it changes DNS, and no throwaway zone is named" }
         guard kind != .elsewhere else { return "it changes DNS that is in no zone at Cloudflare" }
@@ -113,7 +113,7 @@ struct DNSChange {
         return nil
     }
 
-    /// How it takes a mail record away; nil if it does not.
+    /// Why the change is refused for removing a mail record; nil if it removes none, or if that is a repair.
     var mailRefusal: String? {
         if kind == .zone, change.action.removes { return "the zone's mail records are deleted with it" }
         guard kind == .record, let old = role(.before) else { return nil }
@@ -121,7 +121,7 @@ struct DNSChange {
             return nil
         }
         guard !change.action.removes else { return "mail depends on it" }
-        // Provider 5 changes in place what older ones replace.
+        // Version 5 of Cloudflare's provider updates a record in place where older versions replace it.
         guard role(.after) == old else {
             return "the plan does not show that it remains the \(old.rawValue) record"
         }

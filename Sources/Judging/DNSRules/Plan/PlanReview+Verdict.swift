@@ -23,7 +23,7 @@ extension PlanReview {
         return ofRules + [Verdict.Check(name: "the zone that the plan leaves", holds: true, seen: seen)]
     }
 
-    /// Adds its warnings, its advice and its effects on DNS to a verdict.
+    /// Adds the review's warnings, advice and effects on DNS to a verdict.
     package func describe(in verdict: inout Verdict) {
         for finding in findings where finding.result == .warning {
             verdict.warn("\(finding)\(finding.difference.map { " (\($0))" } ?? "").")
@@ -71,7 +71,7 @@ extension PlanReview {
 }
 
 extension PlanReview.Rule {
-    /// The name of its check.
+    /// The name of the rule's check in a verdict.
     fileprivate var demand: String {
         switch self {
         case .protected: "no protected resource is deleted or replaced"

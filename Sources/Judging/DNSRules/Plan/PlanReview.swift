@@ -1,6 +1,6 @@
 import Basics
 
-/// What the rules say of a plan; of the plan's values it has only those of DNS records that are not sensitive.
+/// The result of checking a plan against the rules; its only values from the plan are non-sensitive DNS records.
 package struct PlanReview: Sendable {
     /// A rule that a change can break.
     package enum Rule: String, Sendable, Encodable, CaseIterable {
@@ -26,10 +26,10 @@ package struct PlanReview: Sendable {
         package let address: String
         let record: Record?
         let refusals: [Refusal]
-        /// If it takes a mail record away, the entry of `--may-differ` that allows this.
+        /// The `--may-differ` entry that would allow the change, if it removes a mail record.
         let entry: String?
 
-        /// Whether only such an entry allows it.
+        /// Whether the change removes a mail record, and a `--may-differ` entry allows that.
         package var isDeclared: Bool { entry != nil && !refusals.contains { $0.rule == .mail } }
 
         /// Whether it breaks a rule.
@@ -48,15 +48,15 @@ package struct PlanReview: Sendable {
 
     /// The changes, in the plan's order.
     package let changes: [ReviewedResource]
-    /// What is wrong or doubtful in the zone that they leave.
+    /// What is wrong or doubtful in the zone after the changes.
     package let findings: [DNSFinding]
     /// The patterns of protected resources that match nothing in the plan.
     package let unmatched: [String]
     /// The entries of `--may-differ` that have allowed something.
     package let usedDeclarations: [String]
-    /// What the reader should know of how the plan was understood.
+    /// Notes for the reader on how the plan was interpreted.
     package let notes: [String]
-    /// The old and new forms of the records that it changes, to which an approval is bound.
+    /// The old and new forms of the changed records; an approval is bound to them.
     let changedRecords: [String]
 
     /// How many changes and findings are refused.
@@ -67,7 +67,7 @@ package struct PlanReview: Sendable {
     /// Whether nothing is refused.
     package var passes: Bool { refusedCount == 0 }
 
-    /// The options that declare what is refused; nil if there are none, or if the zone would not work anyway.
+    /// The `--may-differ` options that would allow what is refused; nil if there are none, or if the zone would break.
     package var declaration: String? {
         let refused = findings.filter { $0.result == .refused }
         let entries = changes.filter { !$0.isDeclared }.compactMap(\.entry) + refused.map(\.entry)
@@ -85,7 +85,7 @@ package struct PlanReview: Sendable {
         return counts.isEmpty ? "no changes" : counts.joined(separator: ", ")
     }
 
-    /// The changes that break a rule, each with that reason alone.
+    /// Describes each change that breaks a rule, with only that rule's reason.
     func breaches(of rule: Rule) -> [String] {
         changes.compactMap { change in
             let refusals = change.refusals.filter { $0.rule == rule }

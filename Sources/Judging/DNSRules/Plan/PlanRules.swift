@@ -6,7 +6,7 @@ import Surveys
 package struct PlanRules: Sendable {
     /// The resources that must not be deleted or replaced.
     package var protected: [ResourcePattern] = []
-    /// Without one, every DNS change is refused.
+    /// The only zone that the plan may change; without one, every DNS change is refused.
     package var throwawayZone: ThrowawayZone?
     /// Whether a DNS change that only a person can judge is refused until it is declared.
     package var isStrict = false
@@ -68,7 +68,7 @@ package struct PlanRules: Sendable {
         return judged
     }
 
-    /// Covers a tunnel, its configuration and its routes, whose types differ between the provider's versions.
+    /// Reports a deleted or replaced tunnel, or its configuration or routes; the types differ between provider versions.
     private static func removedTunnel(in change: ResourceChange) -> DNSFinding? {
         guard change.type.contains(/^cloudflare_(.+_)?tunnel/), [.delete, .replace].contains(change.action)
         else { return nil }
@@ -96,7 +96,7 @@ package struct PlanRules: Sendable {
         let now = protected.first { $0.matches(change.previousAddress) }
         let afterwards = protected.first { $0.matches(change.address) }
         if change.action.removes { return (now ?? afterwards).map { "`\($0.text)` protects it" } }
-        // The next plan could delete it unhindered.
+        // A resource must not move to an unprotected address, since the next plan could then delete it.
         guard let now, afterwards == nil else { return nil }
         return "it is moved to an address that `\(now.text)` does not protect"
     }

@@ -2,7 +2,7 @@ import Foundation
 
 /// The address of a resource, such as `module.app["erp"].postgresql_database.app`.
 struct ResourceAddress: Sendable {
-    /// What stands between two dots.
+    /// One dot-separated part of an address, such as `app["erp"]`.
     struct Step: Sendable {
         let name: String
         /// The key of `count` or `for_each`, without quotes.
@@ -12,7 +12,7 @@ struct ResourceAddress: Sendable {
     let text: String
     let steps: [Step]
 
-    /// Splits an address, whose keys may hold dots and brackets; nil if it is none.
+    /// Splits an address, whose keys may contain dots and brackets; nil if the text is not an address.
     init?(_ text: String) {
         let step = /([^.\[\]\s",]+)(?:\[(?:"((?:[^"\\]|\\.)*)"|([^\[\]"]+))\])?(?:\.(?!$)|$)/
             .matchingSemantics(.unicodeScalar)
@@ -36,7 +36,7 @@ package struct ResourcePattern: Sendable {
     package static let expected =
         #"a type or an address, such as vault_mount, vault_policy.app or module.app["erp"]"#
 
-    /// Reads a pattern; nil if it is none.
+    /// Reads a pattern; nil if the text is not one.
     package init?(_ text: String) {
         guard let address = ResourceAddress(text) else { return nil }
         self.address = address

@@ -17,9 +17,9 @@ package struct ResourceChange: Sendable {
     let previousAddress: ResourceAddress
     let type: String
     let action: PlannedAction
-    /// Nil if it is created.
+    /// The attributes before the change; nil if the resource is created.
     package let before: Attributes?
-    /// Nil if it is deleted or forgotten.
+    /// The attributes after the change; nil if the resource is deleted or forgotten.
     let after: Attributes?
 
     init(_ entry: Entry, in plan: String) throws {
@@ -64,14 +64,14 @@ extension ResourceChange {
             self.sensitive = sensitive
         }
 
-        /// A text; nil if it is not set, or unknown until apply.
+        /// An attribute's text; nil if it is not set, or unknown until apply.
         subscript(key: Key) -> String? { isUnknown(key) ? nil : values?.texts[key] }
 
         func isUnknown(_ key: Key) -> Bool { unknown?.marked.contains(key) == true }
 
         func isSensitive(_ key: Key) -> Bool { sensitive?.marked.contains(key) == true }
 
-        /// Whether a switch is known to be on.
+        /// Whether a boolean attribute is known to be true.
         func isOn(_ key: Key) -> Bool { values?.marked.contains(key) == true }
 
         /// A text as a report may show it.
@@ -104,7 +104,7 @@ extension ResourceChange {
         }
     }
 
-    /// An object of values, or one of the objects beside it that mark values with `true`.
+    /// An object of values, or a parallel object such as `after_unknown` that marks values with `true`.
     fileprivate struct Fields: Decodable, Sendable {
         var texts: [Key: String] = [:]
         var marked: Set<Key> = []

@@ -41,7 +41,7 @@ package struct TofuPlan: Sendable {
         }
     }
 
-    /// What a file is that could not be decoded; the decoder's own messages may quote a value.
+    /// Says why a file could not be decoded, without the decoder's own message, which may quote a value.
     private static func explain(_ error: any Error, in data: Data) -> String {
         let path: [any CodingKey] =
             switch error as? DecodingError {
@@ -72,9 +72,9 @@ extension TofuPlan {
         let resourceChanges: [ResourceChange.Entry]?
         let deferredChanges: [Present]?
         let plannedValues: Present?
-        /// Of a state as `tofu show -json` prints it.
+        /// Present if the file is a state as `tofu show -json` prints it.
         let values: Present?
-        /// Of a state's own file.
+        /// Present if the file is a raw state file.
         let lineage: Present?
 
         /// A plan without resources has no `resource_changes`.

@@ -1,11 +1,11 @@
-/// What the rules say of the zone that a plan leaves; it has no sensitive value.
+/// A finding about the zone as it is after a plan; it contains no sensitive value.
 package struct DNSFinding: Sendable, Hashable, Encodable, CustomStringConvertible {
     enum Kind: String, Encodable {
         /// The plan breaks something.
         case fault
-        /// It is already broken without the plan.
+        /// The zone is already broken without the plan.
         case oldFault = "old fault"
-        /// Only a person can know whether it is right.
+        /// Only a person can know whether the change is right.
         case risk
         /// A value is unknown until apply.
         case unknown
@@ -23,7 +23,7 @@ package struct DNSFinding: Sendable, Hashable, Encodable, CustomStringConvertibl
     var after: [String] = []
     package var result = Result.warning
 
-    /// How `--may-differ` names it.
+    /// The `--may-differ` entry for this finding.
     var entry: String { Self.entry(for: subject) }
 
     static func entry(for subject: String) -> String { "dns: \(subject)" }
@@ -38,7 +38,7 @@ package struct DNSFinding: Sendable, Hashable, Encodable, CustomStringConvertibl
         return before.orNothing.map { "before: \($0)" } + after.orNothing.map { "after:  \($0)" }
     }
 
-    /// The same in one line; nil if they do not change.
+    /// The old and new values in one line; nil if they are equal.
     var difference: String? {
         guard before != after else { return nil }
         return

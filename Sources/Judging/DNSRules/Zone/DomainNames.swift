@@ -11,7 +11,7 @@ extension String {
         return labels.indices.map { labels[$0...].joined(separator: ".") }
     }
 
-    /// A state may have the full name where the code has `@` or a name within the zone.
+    /// Expands `@` or a relative name to the full name, since a state may have the full name where the code does not.
     func fullName(in domain: String?) -> String {
         guard let domain, !asDomain.isWithin(domain) else { return asDomain }
         return self == "@" ? domain : "\(asDomain).\(domain)"
@@ -19,7 +19,7 @@ extension String {
 }
 
 extension [ResourceChange] {
-    /// The domain of these records as their `hostname` shows it, which providers before version 5 have.
+    /// The records' domain, taken from their `hostname` attribute, which providers before version 5 have.
     var statedDomain: String? {
         for record in self where !record.isSensitive(.name) {
             guard let name = record.before?[.name]?.asDomain, let full = record.before?[.hostname]?.asDomain
@@ -30,7 +30,7 @@ extension [ResourceChange] {
         return nil
     }
 
-    /// The longest domain in which most of their names end; nil unless two names agree.
+    /// The longest domain that most of the records' names end in; nil unless at least two names share one.
     var likelyDomain: String? {
         let names = filter { !$0.isSensitive(.name) }.compactMap { ($0.before ?? $0.after)?[.name]?.asDomain }
         // Code that writes `@` has no full names.

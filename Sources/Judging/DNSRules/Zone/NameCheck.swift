@@ -37,7 +37,7 @@ struct NameCheck {
                 add(.mx, "it names an alias, which mail servers need not follow", value)
             }
         case "SRV":
-            // Weight and port may come before the host. A dot in its place says that there is no such service.
+            // Weight and port may come before the host. A host of `.` means that there is no such service.
             guard let host = value.firstMatch(of: /\S+$/).map({ String($0.output) }) else { return }
             if name.contains(/^_(submission|imap|pop3|smtp)s?\./) {
                 check(mailServer: host, for: .name)
@@ -114,7 +114,7 @@ struct NameCheck {
 
     private mutating func checkDMARC() {
         checkAliases(from: name, for: .dmarc)
-        // Mail servers skip other texts, but one that is alone here was meant as the policy.
+        // Mail servers skip other texts, but if there is no policy, such a text was meant as one.
         let policies = texts.filter { $0.contains(/(?i)v\s*=\s*dmarc/) }
         if policies.count > 1 {
             add(.dmarc, "it has more than one DMARC record, so mail servers use none of them")

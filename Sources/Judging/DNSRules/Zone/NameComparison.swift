@@ -11,7 +11,7 @@ struct NameComparison {
     var risks: [ZoneIssue] {
         let ofMail = [otherMailServers, otherAddress, droppedSenders, otherKey, otherPolicy].compactMap(
             \.self)
-        // If the whole name goes, its mail records say more.
+        // If the whole name is removed, report only its mail risks, which are more specific.
         return ofMail.isEmpty || !after[name].isEmpty ? ofMail + [removal].compactMap(\.self) : ofMail
     }
 
@@ -52,7 +52,7 @@ struct NameComparison {
         return issue(.dkim, "its key is replaced or removed")
     }
 
-    /// The keys that work, or the outside name that has them.
+    /// The valid DKIM keys at the name, or the name outside the zone that has them.
     private func keys(in zone: Zone) -> Set<String> {
         let answer = zone.answer(for: name)
         guard !answer.isOpen else { return [answer.name] }

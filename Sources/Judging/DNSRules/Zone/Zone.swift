@@ -1,4 +1,4 @@
-/// The records of one zone before or after a plan, which it answers with as its name server would.
+/// The records of one zone before or after a plan; it answers queries as its name server would.
 struct Zone: Sendable {
     enum Moment { case before, after }
 
@@ -15,7 +15,7 @@ struct Zone: Sendable {
 
         var addresses: [ZoneRecord] { records.filter(\.isAddress) }
         var spf: [ZoneRecord] { records.filter(\.isSPF) }
-        /// The records that lead to its addresses.
+        /// The aliases and address records that lead to the name's addresses.
         var route: [ZoneRecord] { aliases + addresses }
     }
 
@@ -30,7 +30,7 @@ struct Zone: Sendable {
         delegated = Set(all.filter { $0.type == "NS" && $0.name != domain ?? "@" }.map(\.name))
         var seen: Set<[String]> = []
         for record in all where record.type == "NS" || !isDelegated(record.name) {
-            // A move to provider 5 forgets each record and imports it again, so the plan has it twice.
+            // A migration to version 5 of the provider forgets and imports each record, so the plan has it twice.
             if let identity = record.identity, !seen.insert(identity).inserted { continue }
             byName[record.name, default: []].append(record)
         }
@@ -68,7 +68,7 @@ struct Zone: Sendable {
         return answer
     }
 
-    /// A name with a macro of SPF depends on the sender.
+    /// Whether this zone can answer for a name; it cannot for one with an SPF macro, which depends on the sender.
     private func knows(_ name: String) -> Bool {
         guard !isDelegated(name), !name.contains("%") else { return false }
         return domain.map(name.isWithin) ?? (byName[name] != nil)

@@ -4,11 +4,11 @@ import Basics
 struct ZoneChange {
     let before: Zone
     let after: Zone
-    /// What the reader should know of how the plan was understood.
+    /// Notes for the reader on how the plan was interpreted.
     private(set) var notes: [String] = []
     private let records: [ResourceChange]
     private let settings: ZoneSettings
-    /// By name, before and after the plan.
+    /// The faults by DNS name, before the plan (`oldFaults`) and after it (`faults`).
     private let oldFaults: [String: [ZoneIssue]]
     private let faults: [String: [ZoneIssue]]
     /// The resources that give the mail servers their addresses.
@@ -64,7 +64,7 @@ struct ZoneChange {
     /// Whether a resource gives a mail server its address.
     func isMailServer(_ change: ResourceChange) -> Bool { mailServerResources.contains(change.address.text) }
 
-    /// Whether taking a mail record away ends a fault, as with the second of two SPF records.
+    /// Whether removing a mail record fixes a fault, as removing the second of two SPF records does.
     func isRepair(removing topic: ZoneIssue.Topic, at name: String) -> Bool {
         func hasFault(_ all: [String: [ZoneIssue]]) -> Bool {
             all[name, default: []].contains { [topic, .name].contains($0.topic) && !$0.isRisk }
@@ -79,7 +79,7 @@ struct ZoneChange {
         return "\(topic.rawValue) \(hidden?.address ?? name)"
     }
 
-    /// Nil for a risk that the zone already had.
+    /// The kind of finding for a fault; nil for a risk that the zone already had.
     private func kind(of fault: ZoneIssue) -> DNSFinding.Kind? {
         if oldFaults[fault.name, default: []].contains(where: fault.isSame) {
             return fault.isRisk ? nil : .oldFault

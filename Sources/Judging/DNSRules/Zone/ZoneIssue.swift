@@ -1,6 +1,6 @@
 /// Something about one name that is wrong, or that a person should see.
 struct ZoneIssue {
-    /// The part of a name's records that it is about, as `--may-differ` spells it.
+    /// Which of a name's records the issue is about, spelt as in `--may-differ`.
     enum Topic: String {
         case mx = "MX"
         case spf = "SPF"
@@ -21,11 +21,11 @@ struct ZoneIssue {
     let topic: Topic
     let name: String
     let problem: RecordProblem
-    /// The records of other names from which its culprit may come.
+    /// The records of other names that the problem's `culprit` may come from.
     var sources: [ZoneRecord] = []
-    /// A name of the zone that lacks the records which this one needs.
+    /// A name in the zone that this name points to, but that lacks the needed records.
     var missingTarget: String?
-    /// Whether mail may still work, so that a person can declare it.
+    /// Whether mail may still work, so that a person can allow the issue with `--may-differ`.
     var isRisk = false
 
     func isSame(as other: ZoneIssue) -> Bool {

@@ -55,7 +55,7 @@ struct ZoneRecord: Sendable {
         return parts.compactMap(\.self).joined(separator: " ")
     }
 
-    /// What two equal records have in common; nil if its value is unknown.
+    /// The fields by which duplicate records are recognised; nil if the value is unknown.
     var identity: [String]? { value.map { [name, type, $0, priority.map(String.init) ?? ""] } }
 
     /// A text as its reader gets it: quoted parts are joined without spaces (RFC 1035, 5.1).
@@ -74,12 +74,12 @@ struct ZoneRecord: Sendable {
 extension ResourceChange {
     var isRecord: Bool { type == "cloudflare_record" || type == "cloudflare_dns_record" }
 
-    /// A forgotten record stays in its zone.
+    /// The attributes before or after the plan; a forgotten record stays in its zone, so it keeps its old ones.
     func attributes(_ moment: Zone.Moment) -> Attributes? {
         moment == .before || action == .forget ? before : after
     }
 
-    /// Provider 4 has both `content` and `value`, and the one that the code does not set keeps its old text.
+    /// The record's content; provider version 4 has both `content` and `value`, and the unused one keeps its old text.
     func content(_ moment: Zone.Moment) -> String? {
         let keys: [Key] = [.content, .value]
         guard let now = attributes(moment) else { return nil }
@@ -89,7 +89,7 @@ extension ResourceChange {
         return becomesUnknown && action == .update ? nil : set.first.flatMap { now[$0] }
     }
 
-    /// A value that is sensitive on one side would often show on the other.
+    /// Whether a value is sensitive before or after the change, since the other side would often reveal it.
     func isSensitive(_ key: Key) -> Bool {
         before?.isSensitive(key) == true || after?.isSensitive(key) == true
     }

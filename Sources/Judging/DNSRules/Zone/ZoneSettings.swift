@@ -1,4 +1,4 @@
-/// The resources of a zone that are no records, but may change what its name servers answer or where mail goes.
+/// The resources of a zone that are not records, but may change what its name servers answer or where mail goes.
 struct ZoneSettings {
     private let changes: [ResourceChange]
 
@@ -47,7 +47,7 @@ extension ResourceChange {
             let endsSigning = action.removes || after?[.status] == "disabled"
             guard endsSigning, before?[.status] != "disabled" else { return nil }
             return "it ends DNSSEC, so resolvers reject the domain while its registrar has the DS record"
-        // Like a new name, a new address takes nothing away.
+        // A new routing rule only adds an email address, and so removes nothing.
         case "cloudflare_email_routing_rule" where action == .create:
             return nil
         default:

@@ -10,10 +10,10 @@ struct Scale {
     /// The position of a second, in the drawing's units.
     func x(_ second: Double) -> Double { min(max(second, 0), end) / end * width }
 
-    /// The same in hundredths of the width, for labels that are placed over the drawing.
+    /// The position of a second in percent of the width, for labels that are placed over the drawing.
     func percent(_ second: Double) -> Double { min(max(second, 0), end) / end * 100 }
 
-    /// Round seconds for an axis, at most as many as fit on a phone.
+    /// The round times to mark on an axis, in seconds, and no more than fit on a phone.
     var ticks: [Double] {
         let steps: [Double] = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200]
         let step = steps.first { end / $0 <= 5 } ?? end

@@ -25,7 +25,7 @@ struct TimelineDrawing {
 
     var height: Double { top(ofProbe: timeline.probes.count) + 4 }
 
-    /// The rows of probes follow those of the stores.
+    /// The top of a probe's row; these rows come after those of the stores.
     private func top(ofProbe index: Int) -> Double {
         Self.lanes + Double(timeline.lanes.count + index) * Self.row
     }

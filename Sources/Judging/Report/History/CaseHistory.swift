@@ -9,7 +9,6 @@ package struct CaseHistory: Sendable, Encodable, Equatable {
         package var run: String
         /// When the case began.
         package var started: Timestamp
-        /// The result.
         package var result: Verdict.Result
         /// The verdict's reason.
         package var reason: String
@@ -21,13 +20,12 @@ package struct CaseHistory: Sendable, Encodable, Equatable {
         package var budgetSeconds: Double?
         /// How long the case took, in seconds; nil when it did not end.
         package var tookSeconds: Double?
-        /// The digest of the section's text then.
+        /// The digest of the section's text in that run.
         package var section: String?
     }
 
     /// The profile it ran in.
     package let profile: String
-    /// The drill.
     package let drill: String
     /// The case within it.
     package let `case`: String
@@ -50,8 +48,7 @@ package struct CaseHistory: Sendable, Encodable, Equatable {
     /// The runs that ended with the section's latest text, and did not pass.
     package var misses: [Entry] { comparable.filter { $0.result != .passed } }
 
-    /// Of the runs that ended with the section's latest text: how many did not pass, their number, and a bound for the
-    /// true rate.
+    /// How many comparable runs did not pass, how many there were, and an upper bound for the true failure rate.
     ///
     /// A case that never passed with this text is broken rather than flaky.
     var flakes: (seen: Int, of: Int, atMost: Double) {
@@ -60,7 +57,7 @@ package struct CaseHistory: Sendable, Encodable, Equatable {
         return (seen, ended, ProportionBound.upper(seen, of: ended))
     }
 
-    /// The runs with the section's latest text; one that was cut off says nothing.
+    /// The runs with the section's latest text, without those that were cut off.
     private var comparable: [Entry] {
         entries.filter { $0.section == entries.last?.section && !$0.wasCutOff }
     }

@@ -6,7 +6,7 @@ package struct DrillPhases: Sendable, Equatable {
     /// Seconds until the fault was injected: by then the lab is healthy, every client has an acknowledged write, and
     /// the fault is prepared.
     package let steady: Double
-    /// Seconds from the injection until another vantage saw the fault.
+    /// Seconds from the injection until the fault was confirmed.
     package let confirm: Double
     /// Seconds of the section's steps.
     package let section: Double

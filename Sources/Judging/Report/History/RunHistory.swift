@@ -5,7 +5,6 @@ import Foundation
 package struct RunHistory: Sendable, Encodable {
     /// One run in short.
     package struct Run: Sendable, Encodable, Equatable {
-        /// Its name.
         package var name: String
         /// When it opened; nil if `run.json` cannot be read.
         package var started: Timestamp?
@@ -21,7 +20,7 @@ package struct RunHistory: Sendable, Encodable {
         package var counts: [String: Int]
         /// How many writes were acknowledged in its cases.
         package var acknowledged: Int
-        /// How many of these are gone, conceded ones included.
+        /// How many of the acknowledged writes are lost, allowed losses included.
         package var lost: Int
         /// From its opening to the end of its last case, in seconds.
         package var tookSeconds: Double?

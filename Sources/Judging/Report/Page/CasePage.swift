@@ -159,7 +159,7 @@ struct CasePage {
         return "\(fault.kind) on \(fault.target), \(fault.confirmed ? "confirmed" : "not confirmed")\(seen)"
     }
 
-    /// Names with their times; nil if there are none.
+    /// Names with their times, such as `db 4.2 s, vault 35 ms`; nil if there are none.
     private static func list(_ times: [(String, Double)]) -> String? {
         times.isEmpty ? nil : times.map { "\($0) \($1.asTime)" }.joined(separator: ", ")
     }

@@ -27,7 +27,7 @@ struct Markup: MustacheContentType {
         return String(safe)
     }
 
-    /// A rendered page with `code` in place of backticks, except in transcripts, drawings and its head.
+    /// Turns text in backticks into `<code>` in a rendered page, except in transcripts, drawings and the head.
     ///
     /// All evidence is escaped by then, so each `<` begins a tag of the templates.
     static func markingCode(in page: String) -> String {

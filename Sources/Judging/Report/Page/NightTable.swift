@@ -1,6 +1,6 @@
 import Evidence
 
-/// The cases against the variants of the bad night, as the template needs them.
+/// The table of cases by bad-night variant, as the template needs it.
 struct NightTable {
     /// One verdict, or why there is none.
     struct Mark {

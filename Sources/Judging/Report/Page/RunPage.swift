@@ -3,7 +3,6 @@ import Foundation
 
 /// The conditions of one run, as the template needs them.
 struct RunPage {
-    /// A fact with its name.
     struct Fact {
         let key: String
         let value: String

@@ -21,7 +21,7 @@ struct SurveyPart {
     /// The worst things that are not as they were, or that could not be checked.
     let findings: [String]
     let scope: String
-    /// What the first survey came before.
+    /// What happened after the first survey: `change` or `fault`.
     let event: String
     let hasHits: Bool
     let hits: [Hit]
@@ -38,12 +38,12 @@ struct SurveyPart {
                 case .notSeen: ("could not be checked", "unproven")
                 case .declared: ("declared", "not-run")
                 }
-            // Any other detail is a finding, which the page has already.
+            // In any other state the detail is a finding, which the page already shows.
             return Hit(
                 what: hit.what, state: state, style: style, detail: hit.state == .back ? hit.detail : "")
         }
         hasHits = !hits.isEmpty
-        // A change has a table of its own.
+        // The effects of a change have their own table.
         let all = isOfChange ? [] : survey.differences + (survey.notSeen ?? [])
         findings = Array(all.prefix(5))
         lists = [

@@ -2,7 +2,6 @@ import Evidence
 
 /// The transcript of a case's steps; the failed one is unfolded.
 struct TranscriptPage {
-    /// One step.
     struct Step {
         let stepAnchor: String
         let line: Int

@@ -4,9 +4,7 @@ package import Evidence
 package struct AskedCase: Hashable, Sendable {
     /// Its lab's profile.
     package let profile: String
-    /// Its drill.
     package let drill: String
-    /// Its name.
     package let name: String
 
     /// Names a case as RECOVERY_MAP.md does.
@@ -16,7 +14,7 @@ package struct AskedCase: Hashable, Sendable {
         self.name = name
     }
 
-    /// The case that a verdict is of.
+    /// The case that a verdict is about.
     package init(of verdict: Verdict) {
         self.init(profile: verdict.sandbox.profile, drill: verdict.drill, case: verdict.case)
     }

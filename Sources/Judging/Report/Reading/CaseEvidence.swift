@@ -51,7 +51,7 @@ struct CaseEvidence: Sendable {
         self.problems = problems
     }
 
-    /// The second at which a kind of event was first seen.
+    /// The time of the first event of a kind, in seconds since the journal began.
     func moment(_ kind: JournalEntry.Kind) -> Double? { events.moment(kind) }
 
     /// The injected fault, from the verdict, or from the journal if the case was killed before it had a verdict.

@@ -27,7 +27,7 @@ extension FailingPoint {
         }
     }
 
-    /// A verdict from before 1.6.0 has its place only in its reason.
+    /// The runbook line that a verdict blames; verdicts from before 1.6.0 have it only in their reason.
     private static func line(of verdict: Verdict) -> Int? {
         if let explanation = verdict.explanation { return explanation.place?.line }
         return verdict.reason.firstMatch(of: #/^[^:\n]+:(\d+): /#).flatMap { Int($0.1) }

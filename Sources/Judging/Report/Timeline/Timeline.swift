@@ -18,7 +18,7 @@ struct Timeline {
         var unknown: [Double]
         /// From the fault to the first acknowledged write after the last failed one; nil without an outage.
         var outage: ClosedRange<Double>?
-        /// Whether it was still out at the end.
+        /// Whether the store was still down at the end.
         var isOutForGood = false
         /// The longest time between two acknowledgements after the fault; nil if there was none.
         var longestGap: Double?
