@@ -5,7 +5,7 @@ import Evidence
 import Foundation
 import Machines
 
-/// Takes some cases of a profile from the selection to the exit status.
+/// Runs some cases of a profile, from selecting them to computing the exit status.
 ///
 /// `drillctl run`, `swift test`, a game day and `gate --run` differ only in who chooses the cases and who calls them.
 package struct Runner: Sendable {
@@ -46,8 +46,8 @@ package struct Runner: Sendable {
         self.init(chosen, in: environment, as: run)
     }
 
-    /// Throws for what would else show only after the lab was built: a section or a row that is missing or wrong, or a
-    /// provider that can represent no case.
+    /// Throws for mistakes that would otherwise show only after the lab is built: a missing or wrong runbook section or map
+    /// row, or a provider that can run none of the cases.
     package func check() async throws {
         guard !environment.profile.drills.isEmpty || !chosen.gates.isEmpty else {
             throw DrillError(
@@ -68,15 +68,15 @@ package struct Runner: Sendable {
         }
     }
 
-    /// The lab, for a front that calls the cases one by one; the first caller prepares it for all.
+    /// The prepared lab, for callers that run the cases one by one; the first call prepares it for all of them.
     package func lab() async throws -> DrillFixture {
         try await fixture.value { [environment] in try await environment.prepare() }
     }
 
-    /// Drills all cases and gates side by side, as many at once as the host admits.
+    /// Runs all cases and gates in parallel, as many at once as the host has room for.
     ///
-    /// - Parameter stopsEarly: Whether the first that does not pass cuts the others off.
-    /// - Returns: Whether none has ended in an error, which its verdict may not show.
+    /// - Parameter stopsEarly: Whether the first case or gate that does not pass cancels the others.
+    /// - Returns: False if a case or gate threw an error, which its verdict may not show.
     package func drillAll(
         stopsEarly: Bool = false, preparing prepare: Preparation = { try await $0.prepare() }
     )
@@ -114,7 +114,7 @@ package struct Runner: Sendable {
             }
             return isClean
         }
-        // A game day calls this for one drill after the other, and concludes in its own way.
+        // Write the JUnit file here too, because a game day calls this for each drill and never calls `conclude`.
         if let folder = run.folders?.evidence {
             try JUnitSuite(VerdictList(run: folder), of: environment.profile.name, missing: []).write(
                 into: folder)

@@ -3,9 +3,9 @@ package import Foundation
 import LabInfrastructure
 package import Machines
 
-/// A search of evidence for the secrets of some checkpoints, and of the secret stores for what others could read.
+/// Searches evidence for the secrets of some checkpoints, and checks that other users cannot read the secret stores.
 package struct SecretSearch {
-    /// What was found, by file and line; no secret is in it.
+    /// The findings, by file and line; they never contain the secret itself.
     package let findings: [String]
     private let counts: String
 
@@ -40,7 +40,7 @@ package struct SecretSearch {
             .joined(separator: "\n")
     }
 
-    /// What finds the secrets of the checkpoints in a cache, and whatever looks like one.
+    /// A scan that finds the secrets of a cache's checkpoints, and any text that looks like a secret.
     package static func scan(knowing cache: Cache, readBy read: Reader) throws -> SecretScan {
         try scan(for: stores(in: cache).map(read))
     }

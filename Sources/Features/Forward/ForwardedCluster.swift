@@ -3,9 +3,9 @@ package import DrillEngine
 import DrillManifest
 import Foundation
 
-/// What `drillctl forward` offers of the built-in base.
+/// The Ingress hosts and API credentials that `drillctl forward` offers for a lab on the built-in base.
 ///
-/// All of it comes from the sandbox, so only host names and keys are taken: a kubeconfig can name a program to run.
+/// The sandbox is not trusted, so only host names and keys are copied from it: a kubeconfig can name a program to run.
 package struct ForwardedCluster: Sendable {
     package static let node = "pi1"
     package static let apiPort: UInt16 = 6443
@@ -14,7 +14,7 @@ package struct ForwardedCluster: Sendable {
     package let hosts: [String]
     private let keys: [Substring: Substring]
 
-    /// Asks a running lab.
+    /// Reads the hosts and keys from a running lab.
     package init(through way: WayIn) async throws {
         let script = #"""
             cat "$KUBECONFIG" && kubectl get ingresses,ingressroutes.traefik.io --all-namespaces \

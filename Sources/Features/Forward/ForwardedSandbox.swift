@@ -3,7 +3,7 @@ import DrillManifest
 package import Machines
 import ManifestRuntime
 
-/// The lab that `drillctl forward` leads to: a sandbox, and those that `drillctl restore` puts in its place.
+/// The sandbox that `drillctl forward` connects to, or its replacement after a `drillctl restore`.
 package struct ForwardedSandbox: Sendable {
     private let first: SandboxRoll.Entry
     private let runs: RunFolders
@@ -16,7 +16,7 @@ package struct ForwardedSandbox: Sendable {
         self.runs = runs
     }
 
-    /// Its sandbox now, which may still be coming up; nil if there is none.
+    /// The lab's current sandbox, which may still be starting; nil if there is none.
     package var current: SandboxRoll.Entry? {
         let roll = SandboxRoll(runs: runs)
         if let same = roll.entries.first(where: { $0.id == first.id && $0.isOwned }) { return same }
@@ -26,7 +26,7 @@ package struct ForwardedSandbox: Sendable {
         }
     }
 
-    /// The file of its CA on this host; nil if the secret store has none, or the project is not at hand.
+    /// The host's path of the lab's CA certificate; nil if the secret store has none, or the project cannot be read.
     package var authority: String? {
         guard let inside = try? manifest()?.operatorSide.authority, inside.hasPrefix("/safe/") else {
             return nil
@@ -34,7 +34,7 @@ package struct ForwardedSandbox: Sendable {
         return first.folder + inside
     }
 
-    /// Whether it is the built-in base, whose Ingress hosts and API are offered.
+    /// Whether the lab is on the built-in base, so that its Ingress hosts and API server are forwarded.
     package var isGitOps: Bool { (try? manifest())?.gitOps != nil }
 
     /// The targets that its manifest lists.

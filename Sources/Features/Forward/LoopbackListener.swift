@@ -43,7 +43,7 @@ package final class LoopbackListener: Sendable {
             let descriptor = socket(AF_INET, SOCK_STREAM, 0)
         #endif
         guard descriptor >= 0 else { throw Errno(rawValue: errno) }
-        // The same port again right after Ctrl-C, and no pause before small writes; connections inherit both.
+        // Allow reusing the port right after Ctrl-C, and send small writes at once; connections inherit both options.
         var on: Int32 = 1
         setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &on, socklen_t(MemoryLayout<Int32>.size))
         setsockopt(descriptor, Int32(IPPROTO_TCP), TCP_NODELAY, &on, socklen_t(MemoryLayout<Int32>.size))

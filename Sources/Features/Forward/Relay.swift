@@ -10,10 +10,10 @@ import Subprocess
     package import SystemPackage
 #endif
 
-/// Carries one connection of this host to a port inside a sandbox, over the pipes of a command of the operator.
+/// Relays one connection from this host to a port in a sandbox, through the pipes of a command on the operator's side.
 ///
-/// The socket itself is never handed in. It belongs to the host's network, so whoever held it could disconnect it and
-/// connect it to anything that the host reaches.
+/// The socket itself is never passed into the sandbox. It belongs to the host's network, so a process that held it could
+/// reconnect it to anything that the host reaches.
 package struct Relay {
     let way: WayIn
     let address: String
@@ -60,7 +60,7 @@ package struct Relay {
             shutdown(client.rawValue, Int32(SHUT_RDWR))
         }
         _ = await (sent, received)
-        // Before the reason, bash names its script and line.
+        // bash puts the script's name and line before the reason, so keep only the last part.
         if let reason = complaint?.components(separatedBy: ": ").last { throw DrillError(reason) }
     }
 
@@ -69,7 +69,7 @@ package struct Relay {
         let command = way.command(["bash", "-c", Self.script, address, "\(port)"], terminal: nil)
         var options = PlatformOptions()
         options.createSession = true
-        // Gives `ProcessLeader` the time to kill in the order that leaves nothing in the namespace.
+        // Give `ProcessLeader` time to kill the processes in the right order, so that none is left in the namespace.
         options.teardownSequence = [
             .send(signal: Signal(rawValue: 0), toProcessGroup: true, allowedDurationToNextStep: .seconds(5))
         ]

@@ -9,7 +9,6 @@ package struct GameDayBinding: Sendable, Codable, Equatable {
     /// The commit and the digests, by the name of what they cover.
     var parts: [String: String]
 
-    /// Creates a binding from its parts.
     init(parts: [String: String]) { self.parts = parts }
 
     /// Reads the parts from a checkout: commit, drills and harness, the map's human columns, and each profile with its
@@ -31,7 +30,7 @@ package struct GameDayBinding: Sendable, Codable, Equatable {
         for files in profiles {
             let profile = files.name
             var key = CacheKey()
-            // Drills see the user's own folder empty.
+            // Skip the folder `mine`, because drills see it as empty.
             try key.add(profile, folder: files.folder, except: "mine")
             parts["files of \(profile)"] = key.digest
             parts["plays of \(profile)"] = try checkout.digests(of: files).plays
@@ -39,10 +38,9 @@ package struct GameDayBinding: Sendable, Codable, Equatable {
         }
     }
 
-    /// Whether a run drilled this commit, with its profile's plays and runbook as they are here; what the run does not
-    /// tell counts as the same.
+    /// Whether a run used the same commit, plays and runbook as this binding; a value that the run lacks counts as equal.
     ///
-    /// An edit that is undone before the game day ends would be seen nowhere else.
+    /// Only this check notices an edit that is undone before the game day ends.
     func covers(_ run: RunRecord) -> Bool {
         func agrees(_ digest: String?, with part: String) -> Bool {
             let present = run.profile.flatMap { parts["\(part) of \($0)"] }
@@ -52,7 +50,7 @@ package struct GameDayBinding: Sendable, Codable, Equatable {
             && agrees(run.digests.runbook, with: "runbook") && agrees(run.digests.plays, with: "plays")
     }
 
-    /// The names of what differs, sorted.
+    /// The sorted names of the parts that differ.
     package func differences(from other: GameDayBinding) -> [String] {
         Set(parts.keys).union(other.parts.keys).filter { parts[$0] != other.parts[$0] }.sorted()
     }

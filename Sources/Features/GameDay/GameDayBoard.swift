@@ -7,8 +7,8 @@ package struct GameDayBoard: Sendable {
     package let runs: [String]
     private let verdicts: [VerdictList.Case]
 
-    /// Reads the runs of a game day, without those of another commit or runbook: an edit in the middle may have been
-    /// undone before the end.
+    /// Reads the runs of a game day, and skips those that used another commit or runbook, as after an edit that was later
+    /// undone.
     ///
     /// - Throws: `EvidenceError` when the folder or the chain cannot be read.
     package init(_ state: GameDayState, in store: EvidenceStore) throws {

@@ -12,7 +12,6 @@ package struct GameDayClosing: Sendable {
     /// The headings of the lines' columns.
     package static let heads = ["PROFILE", "SECTION", "VERDICT", "CASES", "RECOVERY AT MOST"]
 
-    /// Sums up the results of a plan.
     package init(_ plan: GameDayPlan, _ board: GameDayBoard) {
         var allPassed = true
         lines = plan.rows.map { row in

@@ -12,15 +12,14 @@ package struct GameDayPlan: Sendable {
     /// drill.
     let rows: [RecoveryMap.Row]
 
-    /// The variants of the bad night by their profile, those that do not apply included.
+    /// The variants of the bad night for each profile, including those that do not apply.
     package var variants: [String: [DrillCase]] = [:]
 
     /// The provider for all cases; by default, each gets the fastest that can run it.
     private(set) var provider: String?
-    /// The cases that this provider cannot run.
+    /// The cases that `provider` cannot run.
     private(set) var leftOut: Set<AskedCase> = []
 
-    /// Orders the rows of a map.
     package init(_ map: [RecoveryMap.Row]) {
         rows = Self.profiles(of: map).flatMap { profile in
             map.filter { $0.profile == profile }
@@ -39,10 +38,10 @@ package struct GameDayPlan: Sendable {
         }
     }
 
-    /// All of their cases, in the same order.
+    /// The cases of all rows, in the order of the rows.
     package var cases: [AskedCase] { rows.flatMap(asked) }
 
-    /// The cases of a row and their variants, as a game day asks for them.
+    /// The cases of a row, followed by those of their variants that apply.
     func asked(in row: RecoveryMap.Row) -> [AskedCase] {
         (row.cases + variants(in: row).filter { $0.variant?.obstacle == nil }.map(\.name)).map {
             AskedCase(profile: row.profile, drill: row.drill, case: $0)

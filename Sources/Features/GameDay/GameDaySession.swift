@@ -5,9 +5,9 @@ package import Machines
 import Report
 import Runbooks
 
-/// Holds a game day: has each row of the plan drilled in turn, except for the cases that have their verdicts.
+/// Runs a game day: drills each row of the plan in turn, and skips the cases that have already passed or failed.
 package struct GameDaySession: Sendable {
-    /// Drills some cases of one drill as one run, and returns whether none has ended in an error.
+    /// Runs some cases of one drill as one run, and returns false if a case ended in an error.
     package typealias Drilling = @Sendable (Selection, Settings) async throws -> Bool
 
     private let plan: GameDayPlan
@@ -107,7 +107,7 @@ package struct GameDaySession: Sendable {
         return isClean
     }
 
-    /// Exactly these cases, and the variants of theirs that are only listed.
+    /// Selects exactly these cases, plus their variants that do not apply, which the run only lists.
     private func selection(of cases: [AskedCase], in row: RecoveryMap.Row) -> Selection {
         let names = cases.map(\.name)
         let variants = plan.variants(in: row)

@@ -5,13 +5,11 @@ package import Foundation
 
 /// The game days of an evidence folder, each with a folder of its own under `gameday/`.
 package struct GameDayShelf: Sendable {
-    /// The folder that holds them.
     let root: URL
 
     /// Uses the folder of a store; no file is created yet.
     package init(of store: EvidenceStore) { root = store.root.appending(path: "gameday") }
 
-    /// The folder of a game day.
     package func folder(of state: GameDayState) -> URL { root.appending(path: state.id) }
 
     /// The game day that began last; nil if there is none.

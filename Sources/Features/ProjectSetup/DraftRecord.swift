@@ -3,9 +3,9 @@ import DrillManifest
 import Foundation
 import Machines
 
-/// The digests of the files that `drillctl init` has written for a profile, so that it can do them over and lose no edit.
+/// The digests of the files that `drillctl init` has written for a profile, so that it can rewrite them and lose no edit.
 ///
-/// It lies in git's own folder, since it says nothing about any other clone.
+/// The record is kept in git's own folder, because it is true only for this clone.
 struct DraftRecord {
     private let tree: WorkingTree
     private let file: URL
@@ -20,7 +20,7 @@ struct DraftRecord {
     /// The files that are still as they were written.
     var unedited: [String] { digests.filter { digest(of: $0.key) == $0.value }.keys.sorted() }
 
-    /// Whether a file was drafted, whatever has become of it.
+    /// Whether `init` has written this file, even if it was edited or deleted since.
     func has(_ path: String) -> Bool { digests[path] != nil }
 
     /// Records these files as they are now, and no others.

@@ -69,7 +69,7 @@ struct ExistingWorkflows {
         return nil
     }
 
-    /// The jobs or steps whose condition does not clearly keep them to the base branch.
+    /// The jobs or steps that may run before a merge, because their `if` does not clearly limit them to the base branch.
     private func beforeMerge(_ nodes: [YAMLNode]) -> [YAMLMapping] {
         let guards = [".ref=='refs/heads/\(forge.branch)'", ".ref_name=='\(forge.branch)'", ".merged==true"]
         return nodes.compactMap { try? $0.anyMapping() }.filter { keys in
@@ -92,6 +92,6 @@ struct ExistingWorkflows {
 }
 
 extension YAMLNode {
-    /// A workflow may have one text in place of a list.
+    /// The strings of a list, or the single string that a workflow may have in place of a list.
     fileprivate var texts: [String] { oneOrMany().compactMap { try? $0.string() } }
 }

@@ -1,24 +1,24 @@
 import DrillManifest
 import Foundation
 
-/// The server that a repository is pushed to, as far as its remote's URL tells; it is never asked.
+/// The git server that a repository is pushed to, guessed from the remote's URL without contacting the server.
 struct Forge {
     /// `GitHub` or `Gitea`.
     let name: String
-    /// The repository's owner and name there.
+    /// The repository on the server, as `owner/name`.
     let path: String
     /// The branch that changes are merged into.
     let branch: String
 
-    /// The repository's folders of workflows that it knows, of which it reads only the first.
+    /// The repository's workflow folders that this kind of server supports; the server reads only the first.
     let workflowFolders: [String]
 
-    /// Where it looks for the gate's workflow.
+    /// The path at which the server looks for the gate's workflow.
     var workflow: String { (workflowFolders.first ?? ".\(name.lowercased())/workflows") + "/gate.yml" }
 
-    /// That of a repository; nil if it has no remote, or one of another kind.
+    /// Finds the forge of a repository; nil if it has no remote, or one on GitLab or Bitbucket.
     ///
-    /// Nothing in the URL of a Gitea says what it is, so every server that is not known to be another counts as one.
+    /// A Gitea server cannot be recognized by its URL, so every unknown server counts as Gitea.
     init?(of folder: String) {
         guard let branches = try? Branches(in: folder), let url = branches.remoteURL,
             let found = url.wholeMatch(of: /(.*)[:\/]([\w.-]+\/[\w.-]+?)(?:\.git)?\/?/),

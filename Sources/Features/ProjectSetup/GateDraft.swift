@@ -4,10 +4,10 @@ import StrictYAML
 
 /// The texts of the files that `drillctl init` writes into `.gate/`.
 enum GateDraft {
-    /// A class, the pattern that shows it, and the reason.
+    /// A change class, the regular expression that detects it, and the reason to show to the user.
     private typealias Sign = (changeClass: String, pattern: String, why: String)
 
-    /// What shows a class in a changed line.
+    /// Patterns that are matched against the changed lines.
     private static let inChangedLines: [Sign] = [
         (
             "vault",
@@ -40,9 +40,9 @@ enum GateDraft {
         ),
     ]
 
-    /// What shows that all of a file is of a class.
+    /// Patterns that put a whole file into a class, whichever line has changed.
     ///
-    /// These begin a line, so that a play which only embeds one is not meant.
+    /// They match only at the start of a line, so that a play which embeds such a file does not match.
     private static let inWholeFile: [Sign] = [
         ("vault", #"^path\s+"[^"]*"\s*\{"#, "a file with a Vault policy"),
         (

@@ -11,9 +11,9 @@ package struct GateSetup {
         let url: String
         let sha256: String
 
-        /// - Throws: `DrillError` if one of them does not look like what it is.
+        /// - Throws: `DrillError` if `url` is not an HTTP(S) URL, or `sha256` is not a SHA-256 digest.
         package init(url: String, sha256: String) throws {
-            // It is written into a workflow as it is.
+            // The URL is written into a workflow without escaping, so allow only harmless characters.
             guard url.wholeMatch(of: /https?:\/\/[\w.~:\/?@&=+%,-]+/) != nil else {
                 throw DrillError(
                     "`\(url)` is not a URL", next: "name the package of `make dist` by its http or https URL")
@@ -34,7 +34,7 @@ package struct GateSetup {
 
     package init(of project: Checkout) { self.project = project }
 
-    /// Has the project trust the key at a path, which is made if there is none, unless it trusts a key already.
+    /// Makes the project trust the key at a path, and creates that key if needed; does nothing if a key is already trusted.
     package mutating func addKey(at path: String) throws {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(project.path)/.gate/keys")) ?? []
         guard !names.contains(where: { $0.hasSuffix(".pub") }) else { return }
@@ -46,7 +46,7 @@ package struct GateSetup {
         try write(SigningKey(contentsOf: path).publicKey.pem, to: ".gate/keys/operator.pub", in: project.path)
     }
 
-    /// Has each clone that belongs to no project yet name this one, so that all commands work there too.
+    /// Links each clone that belongs to no project yet to this project, so that all commands work in the clone too.
     package mutating func linkClones() throws {
         if HostFiles.text("\(project.path)/\(ProjectLink.file)") != nil {
             result.notes.append("\(ProjectLink.file) names another project; remove it to use this one")
@@ -78,7 +78,7 @@ package struct GateSetup {
             "for the gate in \(forge.name) Actions: drillctl init --package URL --sha256 DIGEST")
     }
 
-    /// Writes the workflow into the project and into each clone that it seeds, and has those name the project.
+    /// Writes the workflow into the project and into each clone that it seeds, and links those clones to the project.
     package mutating func addWorkflows(installing package: Package) throws {
         let folders = try [project.path] + clones()
         let repositories = try folders.map { folder in

@@ -18,6 +18,6 @@ enum MapDraft {
         "| \(profile) | \(cell(section)) | no drill yet | \(day) |"
     }
 
-    /// A text for a cell of a Markdown table, from which it is read back as it is.
+    /// Escapes a text for a cell of a Markdown table, so that it is read back unchanged.
     private static func cell(_ text: String) -> String { text.replacing(/[\\|*_`<&\[]/) { "\\\($0.0)" } }
 }

@@ -13,11 +13,11 @@ package struct NewProject: Sendable {
     package struct Result: Sendable {
         /// The files that were written, relative to the repository.
         package var written: [String] = []
-        /// What was chosen, each followed by what else it could have been.
+        /// The choices that `init` has made, each followed by its alternatives.
         package var choices: [String] = []
         /// What the user has to know or do.
         package var notes: [String] = []
-        /// All data of the lab, if that was up.
+        /// The table of the lab's data; nil if the lab was not up.
         package var data: DataTable?
     }
 
@@ -29,7 +29,7 @@ package struct NewProject: Sendable {
     /// How many Markdown files are parsed in the search for the runbook.
     private static let mostPages = 50
 
-    /// Prepares a profile of a name in the repository around a folder.
+    /// Prepares to write the profile `name` in the repository that contains the folder `place`.
     package init(named name: String, around place: String) throws {
         guard name.wholeMatch(of: /[a-z0-9][a-z0-9-]*/) != nil else {
             throw DrillError(
@@ -44,9 +44,9 @@ package struct NewProject: Sendable {
     /// Describes the lab that the repository's own inventory and playbooks build.
     ///
     /// - Parameters:
-    ///   - inventory: The host's path of the inventory, if it is not to be searched for.
-    ///   - runbook: That of the runbook, likewise.
-    ///   - playbooks: Those of the playbooks, likewise.
+    ///   - inventory: The host's path of the inventory; nil to search for it.
+    ///   - runbook: The host's path of the runbook; nil to search for it.
+    ///   - playbooks: The host's paths of the playbooks; empty to search for them.
     package func describe(inventory: String?, runbook: String?, playbooks: [String] = []) async throws
         -> Result
     {
@@ -181,7 +181,7 @@ package struct NewProject: Sendable {
                     "\(path) has no section with a command",
                     next: "`drillctl runbook check \(path)` shows how it is read")
             }
-            // An earlier draft's is written again.
+            // Ignore a runbook that an earlier `init` has drafted and nobody has edited: it is written again.
             return (try DraftRecord(of: name, in: tree).unedited.contains(path) ? [] : [choice], [])
         }
         let pages = pages.filter { !$0.isInside(folder) }
@@ -217,11 +217,11 @@ package struct NewProject: Sendable {
         return String(whole.dropFirst(top.count))
     }
 
-    /// Throws if the profile's folder has a manifest of the user, or a drafted file that he has edited.
+    /// Throws if the profile's folder has the user's own manifest, or a drafted file that the user has edited.
     ///
-    /// His other files, such as a script or the images, may be there before the first `init`.
+    /// The user's other files, such as a script or the images, may be there before the first `init`.
     ///
-    /// - Parameter needsWholeFolder: Whether those count too.
+    /// - Parameter needsWholeFolder: Whether to throw for those other files too.
     func refuseToOverwrite(needsWholeFolder: Bool = false) throws {
         let record = try DraftRecord(of: name, in: tree)
         let unedited = record.unedited
@@ -245,7 +245,7 @@ package struct NewProject: Sendable {
         for path in try DraftRecord(of: name, in: tree).unedited {
             try FileManager.default.removeItem(atPath: "\(tree.folder)/\(path)")
         }
-        // It removes a folder only if that is empty.
+        // `rmdir` removes the folder only if it is empty.
         rmdir("\(tree.folder)/\(folder)")
     }
 

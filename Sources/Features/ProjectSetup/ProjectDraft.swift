@@ -11,7 +11,7 @@ struct ProjectDraft {
     let runbook: String
     /// The headings of each procedure of the runbook; the first gets a drill, and the others a waiver.
     let procedures: [[String]]
-    /// The heading that the text puts before some procedures, by their titles.
+    /// By procedure title: the heading that must be followed before that procedure.
     var prefaces: [String: String] = [:]
     /// The entries of `runbook.steps`.
     var stepRules: [String] = []
@@ -35,7 +35,7 @@ struct ProjectDraft {
 
     static let firstCase = "first case"
 
-    // The parts that `DraftCompletion` replaces.
+    // The TODO placeholders, which `DraftCompletion` replaces.
     static let openProbe =
         "  service: {run: \"TODO: a command that succeeds only while the lab does its job\"}\n"
 
@@ -190,7 +190,7 @@ struct ProjectDraft {
         }
         lines.append("offers: \(YAMLText.list(offers.distinct))")
         lines += packages.unresolved.map { "# Add the packages that are named by a variable at \($0)" }
-        // Both ends need these programs.
+        // Both the machines and the stand-in of an outside server need these programs.
         let ofServers =
             lab.servers.isEmpty
             ? [] : ["openssh-client", "rsync"] + packages.names.filter { $0 == "borgbackup" }

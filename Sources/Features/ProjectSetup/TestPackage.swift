@@ -32,7 +32,7 @@ package struct TestPackage {
             try HostFiles.write(text, to: path(file))
             result.written.append(file)
         }
-        // A sandbox gets every file that git does not ignore.
+        // Make git ignore `.build`, because a sandbox gets every file that git does not ignore.
         let ignored = HostFiles.text(path("drills/.gitignore")) ?? ""
         if !ignored.contains(".build") {
             try HostFiles.write("/.build\n" + ignored, to: path("drills/.gitignore"))
@@ -55,7 +55,7 @@ package struct TestPackage {
             .filter { $0.hasSuffix(".swift") }.compactMap { HostFiles.text(path("\(Self.tests)/\($0)")) }
             .joined(separator: "\n").replacing(/(?m)^\s*\/\/.*/, with: "")
         let tested = code.matches(of: /\.of\(\s*"(\w+)"/).map { String($0.1) }
-        // `map check` reports a name that no drill can have.
+        // Skip an invalid drill name, which `map check` reports.
         return try RecoveryMap(contentsOf: project.recoveryMap).rows.filter {
             !tested.contains($0.drill) && $0.drill.wholeMatch(of: /\w+/) != nil
         }

@@ -9,7 +9,7 @@ struct FileWatcher {
         var time: ContinuousClock.Instant
     }
 
-    /// What a save changes; the inode is there for a rename that keeps the time, the mode for `chmod +x`.
+    /// The attributes that a save changes; the inode shows a rename that keeps the time, and the mode shows `chmod +x`.
     private struct Stamp: Equatable {
         let inode: ino_t
         let mode: mode_t
@@ -49,7 +49,7 @@ struct FileWatcher {
         try self.init(locate: { "\(folder)/\($0)" }, list: list)
     }
 
-    /// The same for files of several folders; `locate` gives the host's path for a relative one.
+    /// Watches files in several folders; `locate` turns a relative path into the host's path.
     init(locate: @escaping (String) -> String, list: @escaping () throws -> [String]) throws {
         self.locate = locate
         self.list = list
@@ -70,7 +70,7 @@ struct FileWatcher {
     mutating func poll() -> Save? {
         polls += 1
         var now = stamps(of: files)
-        // A listing that fails, as while git rewrites its index, is made up for by the next one.
+        // A listing may fail, for example while git rewrites its index; a later poll lists the files again.
         if now != reported || polls.isMultiple(of: Self.pollsPerListing), let listed = try? list() {
             now = stamps(of: listed)
         }
@@ -98,7 +98,7 @@ struct FileWatcher {
         let endings = ["~", ".kate-swp", ".crswap", "___jb_tmp___", "___jb_old___"]
         return isVimSwap || endings.contains(where: name.hasSuffix)
             || ["#", ".#", ".goutputstream-"].contains(where: name.hasPrefix)
-            // Vim tries whether it can write to a folder with a file of this name.
+            // Vim creates a file named 4913 to test whether it can write to a folder.
             || ["4913", ".DS_Store"].contains(name)
             || parts.contains { [".git", ".idea", ".vscode", "__pycache__"].contains($0) }
     }

@@ -3,7 +3,7 @@ package import DrillEngine
 /// A request to `drillctl watch` to reset its lab, with the id of that lab.
 package typealias RestoreRequest = LabRequest<String, RestoreResult>
 
-/// The lab that `drillctl watch` has restored.
+/// The reply to a `RestoreRequest`: the lab that `drillctl watch` has restored, and which saved edits it lacks.
 package struct RestoreResult: Codable, Sendable {
     package let id: String
     /// Seconds from the start of the restore until the lab was verified healthy.
@@ -13,7 +13,7 @@ package struct RestoreResult: Codable, Sendable {
     /// Whether only the built-in base is up so far.
     var isDeploying = false
 
-    /// What the lab is without, in a sentence.
+    /// A sentence that tells the user which edits the restored lab lacks.
     package var consequence: String {
         guard !isDeploying else {
             return "the restored cluster is empty; `watch` now deploys your working tree"

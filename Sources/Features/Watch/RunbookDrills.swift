@@ -6,15 +6,15 @@ import Foundation
 import Machines
 import Runbooks
 
-/// Checks a saved runbook and drills its edited sections, each in a sandbox beside the standing lab, which stays unbroken.
+/// Checks a saved runbook and drills its edited sections, each in a second sandbox, so that the standing lab stays intact.
 actor RunbookDrills {
     private let fixture: DrillFixture
     private let report: @Sendable (WatchEvent) -> Void
-    /// The runbook as it was at the start, or when all that had been edited last passed.
+    /// The version that edits are compared with: the runbook at the start, or the last one whose edited sections all passed.
     private var settled: Runbook?
     private var work: Task<Void, Never>?
     private let spare = SpareSandbox()
-    /// The profile for which a spare sandbox is to be restored, once the standing lab leaves the processors to it.
+    /// The profile for which to restore a spare sandbox, as soon as the standing lab is idle.
     private var wanted: (any Profile)?
     private var labWasBusy = ContinuousClock.now
 
@@ -24,7 +24,7 @@ actor RunbookDrills {
         self.report = report
     }
 
-    /// Takes a save, and returns at once; a drill of an earlier text is given up.
+    /// Starts to handle a save and returns at once; a drill of an earlier version is cancelled.
     ///
     /// - Parameter isQuiet: Whether to say nothing if there is neither a mistake nor anything to drill.
     func take(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) {
@@ -49,9 +49,9 @@ actor RunbookDrills {
     /// Asks for a sandbox for the next saved section.
     func wantSpare(for profile: any Profile) { wanted = profile.drills.isEmpty ? nil : profile }
 
-    /// Begins its restore after a quiet moment, if the host has room.
+    /// Starts to restore the spare sandbox once the lab has been idle for 3 s, if the host has room.
     ///
-    /// A save that is being applied ends that restore.
+    /// That restore is cancelled when a save is applied to the lab.
     func tendSpare(isLabBusy: Bool) async {
         if isLabBusy { labWasBusy = .now }
         if await spare.isReady { wanted = nil }
@@ -64,7 +64,7 @@ actor RunbookDrills {
         if await !spare.isThere { wanted = nil }
     }
 
-    /// Ends that sandbox, since what is deployed in it is out of date.
+    /// Ends the spare sandbox, because what is deployed in it is out of date.
     func discardSpare() async {
         wanted = nil
         await spare.discard()
@@ -80,7 +80,7 @@ actor RunbookDrills {
         return edited
     }
 
-    /// Returns whether it has drilled a case.
+    /// Checks the runbook and drills its edited sections; returns whether there was a case to drill.
     private func follow(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) async throws -> Bool
     {
         let environment = fixture.environment
@@ -90,7 +90,7 @@ actor RunbookDrills {
         let judgement = try await RunbookJudgement(
             of: runbook, rows: rows, profile: profile.knowledge(cache: environment.cache))
         try Task.checkCancellation()
-        // A real runbook has sections that no drill plays yet, which would be named at every save.
+        // Skip unchanged sections without a drill: a real runbook has many, and they would be reported at every save.
         let faulty = judgement.sections.filter {
             !judgement.obstacles(in: $0).isEmpty && !($0.drills.isEmpty && edit.isUnchanged($0.title))
         }
@@ -141,7 +141,7 @@ actor RunbookDrills {
                 environment: try environment(of: profile) { _ in }, builder: builder,
                 checkpoint: fixture.checkpoint)
             beside.spare = spare
-            // The gate takes nothing from this shelf. Each drill is a run, since a run is bound to one text.
+            // The gate ignores evidence under `.controls`. Each drill is its own run, since a run has one runbook text.
             let outcome = try await beside.run(one, in: CurrentRun(.controls))
             try Task.checkCancellation()
             guard case .ran(let verdict, let evidence) = outcome else { return false }

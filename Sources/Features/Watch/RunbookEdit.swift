@@ -18,7 +18,7 @@ struct RunbookEdit {
 
     /// One of these cases for each edited section: the first that runs an edited command, or else the first.
     ///
-    /// A section that several drills go on with is drilled once, by the drill that plays least besides it.
+    /// If several drills share an edited section, it is drilled once, by the drill with the fewest other sections.
     func cases(among runnable: [DrillCase]) -> [DrillCase] {
         let edited = rows.filter { section(of: $0, in: now)?.sha256 != section(of: $0, in: before)?.sha256 }
         var covered: Set<String> = []

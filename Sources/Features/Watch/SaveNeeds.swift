@@ -5,7 +5,7 @@ import LabInfrastructure
 import ManifestRuntime
 import Runbooks
 
-/// What one save asks of `drillctl watch`.
+/// What `drillctl watch` has to do for one save.
 struct SaveNeeds: Equatable {
     /// The files to hand to the standing lab.
     let forLab: Set<String>
@@ -14,7 +14,7 @@ struct SaveNeeds: Equatable {
     /// Whether the manifest now describes another lab than the one that is up.
     let needsNewLab: Bool
 
-    /// Sorts saved files, given the profile as it is now and as the lab was built from it.
+    /// Sorts the saved files by their effect; `profile` is the current profile, and `first` the one the lab was built from.
     init(of files: Set<String>, in profile: ManifestProfile, builtFrom first: ManifestProfile) {
         let texts = Set([profile.runbookFile, profile.manifest.operatorSide.manualSteps].compactMap(\.self))
         forLab = files.subtracting(texts)
@@ -43,7 +43,7 @@ extension ManifestProfile {
         let ofClones = try profileFiles.clones.flatMap { clone in
             try WorkingTree(of: clone.tree.folder).paths.map { "\(clone.seed.place)/\($0)" }
         }
-        // Bringing the lab up may write the lock file, and an edit of the tools shows in the manifest.
+        // Ignore `tools.lock`: starting the lab may write it, and a change of the tools also changes the manifest.
         return files.filter { !$0.hasSuffix("tools.lock") } + ofClones + [runbookFile]
             + (gitOps?.archives ?? []).map(watchedName)
     }

@@ -1,17 +1,17 @@
 /// A lab that takes edited files; ``SaveQueue`` decides when.
 protocol ChangeTarget: Sendable {
-    /// How long the lab may rightly take to become healthy.
+    /// How long the lab may take to become healthy.
     var settle: Duration { get }
 
-    /// The names of the ways in which these files are applied.
+    /// The names of the steps that apply these files.
     func names(for files: Set<String>) -> [String]
-    /// Whether any probe can tell something about them.
+    /// Whether any probe checks the effect of these files.
     func hasProbes(for files: Set<String>) -> Bool
-    /// Applies them; the error says what failed.
+    /// Applies the files to the lab; the error says what failed.
     func apply(_ files: Set<String>) async throws
-    /// Waits for the probes that can tell about them; the error says what does not hold.
+    /// Waits until the probes for these files pass; the error says which do not.
     func becomesHealthy(after files: Set<String>, within timeout: Duration) async throws
-    /// The last lines that whatever they configure has logged.
+    /// The last log lines of the services that these files configure.
     func logs(for files: Set<String>) async -> String?
     /// What else the last health check has to say, such as what was pruned.
     var remarks: [String] { get }
@@ -21,21 +21,21 @@ extension ChangeTarget {
     var remarks: [String] { [] }
 }
 
-/// Applies saves one after another, and judges the lab after the newest.
+/// Applies saves one after another, and checks the lab's health after the newest.
 ///
-/// A later save never cuts off the steps of an earlier one, since half a `tofu apply` helps nobody. It does end the wait
-/// for health, whose answer would be about files that are no more.
+/// A later save never interrupts the steps of an earlier one, since half a `tofu apply` helps nobody. It does cancel the
+/// wait for health, whose result would be about outdated files.
 actor SaveQueue {
     private let grace: Duration
     private let report: @Sendable (WatchEvent) -> Void
     private var waiting: (save: FileWatcher.Save, target: any ChangeTarget)?
     /// The files whose steps have not succeeded yet; the next save tries them again.
     private var unapplied: Set<String> = []
-    /// The files since the lab was last healthy, so that a good policy is not called healthy beside a broken chart.
+    /// All files saved since the lab was last healthy, so that a good save does not hide an earlier one that broke the lab.
     private var unjudged: Set<String> = []
     private var applying: Task<Void, Never>?
     private var judging: Task<Void, Never>?
-    /// Whether somebody waits for the first answer to a save.
+    /// Whether a save has not had its first result yet.
     private(set) var isBusy = false
 
     /// The pause between two checks of a lab that has stayed broken.
@@ -85,7 +85,7 @@ actor SaveQueue {
                 judging = Task { await judge(target, savedAt: save.time, applied: applied) }
             } catch {
                 guard waiting == nil, !Task.isCancelled else { continue }
-                // The probes are not asked: they would hold for a lab that still runs what it ran before.
+                // Skip the probes: they would pass, because the lab still runs the old version.
                 let event = WatchEvent(files, .notApplied(steps, "\(error)"), since: save.time)
                 await report(event, withLogsOf: target, for: files)
             }
@@ -93,7 +93,7 @@ actor SaveQueue {
         applying = nil
     }
 
-    /// Says healthy or broken within the grace period, and after that goes on looking for a recovery.
+    /// Reports healthy or unhealthy within the grace period; if unhealthy, keeps checking until the lab recovers.
     private func judge(
         _ target: any ChangeTarget, savedAt time: ContinuousClock.Instant, applied: (String, Duration)?
     ) async {
@@ -128,7 +128,7 @@ actor SaveQueue {
         report(event)
     }
 
-    /// The line comes first, because reading logs from a broken lab may be slow.
+    /// Reports the event first and the logs afterwards, because reading logs from a broken lab may be slow.
     private func report(_ event: WatchEvent, withLogsOf target: any ChangeTarget, for files: Set<String>)
         async
     {

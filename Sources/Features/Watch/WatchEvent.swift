@@ -1,27 +1,27 @@
 import Evidence
 import Runbooks
 
-/// One thing that `drillctl watch` has to say; whoever makes it has taken the secrets out.
+/// One message of `drillctl watch`; the code that creates it must already have removed all secrets.
 package struct WatchEvent: Sendable {
     enum Outcome: Sendable {
         /// The lab is up, and saves count from now on.
         case ready(profile: String)
         case restored(RestoreResult)
-        /// The probes hold; with the names of the steps that came before, and how long those took.
+        /// The probes pass; the value has the names of the steps that were applied, and how long they took.
         case healthy((steps: String, took: Duration)?)
-        /// The steps of this name failed, and why.
+        /// Applying failed; the values are the names of the steps, and the reason.
         case notApplied(String, String)
         /// The probes did not hold within the grace period.
         case unhealthy(String)
-        /// Nor did they within the profile's settling time.
+        /// The probes did not hold within the profile's settling time either.
         case stillUnhealthy(String)
-        /// They hold after all.
+        /// The probes hold again, after the lab was reported as unhealthy.
         case recovered
         /// The manifest or the runbook has mistakes, each with its file and line.
         case invalid([String])
         /// A case of an edited section has its verdict; one that did not pass has a reason and evidence to look at.
         case drilled(Verdict.Result, reason: String, evidence: String)
-        /// What was logged by the part that the event before found broken.
+        /// The logs of the part that the previous event reported as broken.
         case logs(String)
         case note(String)
 
@@ -31,12 +31,12 @@ package struct WatchEvent: Sendable {
         }
     }
 
-    /// What it is about: the saved files, or a case.
+    /// What the event is about: the saved files, or a case.
     let subject: String
     let outcome: Outcome
     /// The time since the save.
     package let elapsed: Duration
-    /// Further lines to show below its own.
+    /// Further lines to show below the event's line.
     var remarks: [String] = []
 
     package var isHealthy: Bool { if case .healthy = outcome { true } else { false } }
@@ -64,14 +64,14 @@ package struct WatchEvent: Sendable {
         self.init(names.prefix(more.isEmpty ? 3 : 2).joined(separator: ", ") + more, outcome, since: time)
     }
 
-    /// Its line, if it has one of its own, and the indented lines below that.
+    /// The event's line (nil for logs), and the indented lines below it.
     package var text: (line: String?, details: [String]) {
         func clean(_ line: some StringProtocol) -> String {
             let line = String(line).withoutControls
             return line.count > Self.longestLine ? line.prefix(Self.longestLine - 1) + "…" : line
         }
         let (words, details) = words
-        // An error of several lines has its first on the event's line.
+        // Of an error with several lines, the first goes on the event's line and the others go below it.
         let lines = words.map { "\(subject): \($0)".split(whereSeparator: \.isNewline) } ?? []
         let below = lines.dropFirst() + (details + remarks).flatMap { $0.split(whereSeparator: \.isNewline) }
         return (lines.first.map(clean), below.suffix(Self.logLines).map { "    " + clean($0) })

@@ -41,7 +41,7 @@ package final class WatchSession {
         self.profile = profile
         self.purpose = purpose
         self.report = report
-        // Before the lab is built, so that what is saved during those minutes is applied afterwards.
+        // Start watching before the lab is built, so that files saved during the build are applied afterwards.
         let watcher = try FileWatcher(locate: profile.profileFiles.hostPath, list: profile.watchedFiles)
         self.watcher = watcher
         original = watcher.files.reduce(into: [:]) { $0[$1] = Self.content(of: watcher.path(of: $1)) }
@@ -107,7 +107,7 @@ package final class WatchSession {
     private func take(_ save: FileWatcher.Save) async {
         held.formUnion(save.files)
         do {
-            // At every save, since a profile holds the text of its scripts and the list of its files.
+            // Read the profile again at every save, since it holds the text of its scripts and the list of its files.
             guard let read = try fixture.environment.checkout.manifestProfile(named: first.name)
             else { throw DrillError("\(first.manifestFile) is gone") }
             profile = read
@@ -146,7 +146,7 @@ package final class WatchSession {
         var reply = RestoreResult(id: sandbox.id, seconds: began.duration(to: .now).seconds)
         if profile.gitOps == nil {
             reply.missing = edited.filter { !lab.names(for: [$0]).isEmpty }.sorted()
-            // Scripts of probes and changes are no part of the lab, and stay as they were saved.
+            // Apply the edited scripts of probes and changes again: they are not part of the lab, so a restore keeps them.
             try await lab.apply(edited.subtracting(reply.missing))
         } else {
             reply.isDeploying = true

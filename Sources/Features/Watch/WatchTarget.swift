@@ -7,7 +7,7 @@ import Machines
 import ManifestRuntime
 import Synchronization
 
-/// The sandbox of `drillctl watch`, with the profile as one save has left it.
+/// The sandbox to which `drillctl watch` applies one save, with the profile as it is after that save.
 final class WatchTarget: ChangeTarget {
     let sandbox: Sandbox
     let profile: ManifestProfile
@@ -54,7 +54,7 @@ final class WatchTarget: ChangeTarget {
                 let progress = BringUp(timings: fixture.environment.timings, say: fixture.environment.say)
                 try await profile.provisionOnce(in: sandbox, progress: progress)
             }
-            // An edit of the manifest may be one of any probe.
+            // An edit of the manifest may have changed any probe, so check all of them.
             if files.contains(profile.manifestFile), profile.gitOps == nil {
                 _ = try await profile.system(in: sandbox).becomesHealthy(within: timeout)
             } else {
@@ -73,7 +73,7 @@ final class WatchTarget: ChangeTarget {
         return lines.isEmpty ? nil : lines.joined(separator: "\n")
     }
 
-    /// The grace period is for errors: a rollout that only takes its time is not called unhealthy before `settle`.
+    /// Waits for the deployment; errors count after `grace`, but a rollout that is only slow has until `settle`.
     private func follow(_ gitOps: GitOps, grace: Duration) async throws {
         let isFirstLook = grace < settle
         let findings = try await gitOps.follow(

@@ -1,4 +1,4 @@
-// One import for all that runs a manifest. `SecretStore` was released as part of this module.
+// One import for everything that runs a manifest; `SecretStore` is public API of this module.
 @_exported public import LabComponents
 @_exported public import LabInfrastructure
 @_exported public import ManifestRuntime

@@ -2,12 +2,11 @@ import Foundation
 import Machines
 
 extension HostLook {
-    /// What an empty cache will need: image, provisioned disks, checkpoint with memory, and room to stage one of them.
+    /// The space that an empty cache needs: image, provisioned disks, checkpoint with memory, and room to stage one of them.
     private static let neededCacheMB = 8000
-    /// Three overlays that drills write to.
+    /// The space for the three overlay disks that a drill writes to.
     private static let neededRunsMB = 2000
 
-    /// Memory, cores and disk.
     var resources: [HostCheck] {
         [
             memory, cores, disk("cache", cache.root, Self.neededCacheMB),

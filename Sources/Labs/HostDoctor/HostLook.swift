@@ -25,7 +25,7 @@ struct HostLook {
         ("nbdkit", "their disks"),
     ]
     static let neededByManifests = common + ["curl", "git", "jq", "psql"].map { ($0, "the operator") }
-    /// Those of profile `lab`.
+    /// The programs that profile `lab` needs.
     static let needed = neededByVMs + common
 
     func programs(_ needed: [(String, String)]) -> [HostCheck] {
@@ -36,7 +36,7 @@ struct HostLook {
     }
 
     private func find(_ program: String) -> String? {
-        // Servers are started by their full path, which an ordinary user's PATH lacks.
+        // Also search /usr/sbin: servers are there, and an ordinary user's PATH lacks that folder.
         let path = Settings.current.variables["PATH"] ?? ""
         let folders: [Substring] = path.split(separator: ":") + ["/usr/sbin"]
         return folders.map { "\($0)/\(program)" }.first { FileManager.default.isExecutableFile(atPath: $0) }

@@ -7,7 +7,7 @@ package import ManifestRuntime
 
 /// Everything that a sandbox needs from this host: what is there, and how to fix the rest.
 public struct HostReport: Sendable {
-    /// The command that installs and downloads everything that can be.
+    /// The command that installs or downloads everything that can be set up automatically.
     package static let setup = "make setup"
 
     /// The checks, in the order of a bring-up.
@@ -56,7 +56,7 @@ public struct HostReport: Sendable {
                 + (usesVMs ? [host.tunnels, host.acceleration] : []) + host.resources + [host.checkpoint])
     }
 
-    /// Only a note if they are missing, since most labs work without them.
+    /// Checks the cgroup controllers; missing ones are only a note, since most labs work without them.
     private static var controllers: HostCheck {
         let name = "cgroup controllers"
         guard let obstacle = ResourceLimits.obstacle else {
@@ -66,7 +66,7 @@ public struct HostReport: Sendable {
             name, "\(obstacle), so k3s and memory limits need VMs", remedy: obstacle.remedy)
     }
 
-    /// The same for VMs with this much memory, whose profile builds its own image and has checked its own tools.
+    /// Checks this host for VMs with this much memory, whose profile builds its own image and has checked its own tools.
     package static func check(forVMs machinesMB: Int, tools: HostCheck?, cache: Cache, runs: RunFolders) async
         -> HostReport
     {

@@ -1,28 +1,27 @@
 package import DrillEngine
 package import Machines
 
-/// Something that a manifest has done to a lab: a fault, a backup, or a step after the boot.
+/// Something that a manifest does to a lab: a fault, a backup, or a step after the boot.
 package protocol Action: Sendable {
     /// What it does, in a few words.
     var summary: String { get }
-    /// What it hits.
+    /// What the action affects, such as a machine or a claim.
     var target: String { get }
-    /// What a provider must be able to represent for it.
+    /// The capabilities that a provider must have to run the action.
     var needs: Set<Capability> { get }
-    /// Whether the machines must enforce limits for it.
+    /// Whether the action needs machines that enforce resource limits.
     var needsLimits: Bool { get }
-    /// Whether the lab must be changed for it before the first survey.
+    /// Whether the action needs ``arrange(in:)`` to change the lab before the first survey.
     var arrangesLab: Bool { get }
-    /// The probes that see it as a fault, so that a case needs none of its own.
+    /// The probes that confirm the action as a fault, so that a case needs no `confirm` of its own.
     var confirmations: [ConfirmProbe] { get }
 
-    /// Makes that change, and returns whether a machine has booted for that.
+    /// Changes the lab as the action needs it, and returns whether that rebooted a machine.
     func arrange(in testbed: Testbed) async throws -> Bool
-    /// Does what is slow and harms nothing, ahead of ``perform(in:)``.
+    /// Does the slow but harmless work before ``perform(in:)``.
     func prepare(in testbed: Testbed) async throws
-    /// Does it.
     func perform(in testbed: Testbed) async throws
-    /// Checks the traces that only this action knows of, and tells what was seen; nil if it leaves none.
+    /// Checks the traces that the action has left, such as marks on a disk, and describes them; nil if it leaves none.
     func traces(in testbed: Testbed) async throws -> String?
 }
 
@@ -37,7 +36,7 @@ extension Action {
 }
 
 extension [any Action] {
-    /// Prepares and performs one after the other.
+    /// Prepares and performs each action in turn.
     package func run(in testbed: Testbed) async throws {
         for action in self {
             try await action.prepare(in: testbed)

@@ -17,11 +17,11 @@ package struct Components {
     package let files: ProfileFiles
     /// The names of the profile's machines.
     let machines: [String]
-    /// The further names that lead to them.
+    /// The other host names of the machines.
     var aliases: [String] = []
-    /// Their addresses, by the ones in production that they replace.
+    /// The machines' sandbox addresses, by the production addresses that they replace.
     var replacedAddresses: [String: String] = [:]
-    /// If the files are a copy, their original folder, beside which the clones of other repositories are.
+    /// The original folder if the files are a copy; the clones of other repositories are found beside it.
     var original: String?
     /// The name of the built-in base; nil if the manifest builds its own lab.
     var base: String?
@@ -101,7 +101,7 @@ package struct Components {
         return try type.init(node.mapping(keys: type.keys + ["use"]), self)
     }
 
-    /// A probe; `more` are keys of its place in the manifest, which the caller reads.
+    /// Decodes a probe; `more` lists further allowed keys, which the caller reads itself.
     package func probe(_ node: YAMLNode, more: [String] = []) throws -> any Probe {
         guard let type = try self.type(of: node, "probe", among: Self.probes) else {
             return try ShellCommand(node.mapping(keys: ShellCommand.keys + more), self)

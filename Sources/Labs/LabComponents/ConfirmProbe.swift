@@ -6,24 +6,24 @@ package import StrictYAML
 
 /// A probe under a case's `confirm`: it must not hold before the fault, must hold with it, and must not hold afterwards.
 package struct ConfirmProbe: Sendable {
-    /// What the probe says when it is asked once.
+    /// The result of asking the probe once.
     package enum Answer: Equatable {
-        /// The fault is there; with what was seen.
+        /// The fault is there; the value says what was seen.
         case holds(String)
         case doesNotHold
-        /// It timed out, or could not be run, and so shows nothing; with the error.
+        /// The probe timed out or could not be run, and so proves nothing; the value is the error.
         case none(String)
     }
 
-    /// The keys that it has beside the probe's own.
+    /// The keys that a `confirm` entry takes besides the probe's own.
     static let keys = ["within", "history"]
 
     package let probe: any Probe
-    /// How long the fault may take to show, and to go.
+    /// How long the fault may take to appear, and to disappear.
     package let within: Duration
     /// Whether the probe reads what has happened, such as a log, so that it still holds after a recovery.
     package let readsHistory: Bool
-    /// The folder that the fault is on, if it harms nothing else.
+    /// The folder that the fault affects, if it affects nothing else.
     package var folder: MachineFolder?
 
     package func ask(in testbed: Testbed) async throws -> Answer {
@@ -43,10 +43,10 @@ package struct ConfirmProbe: Sendable {
         }
     }
 
-    /// Asks until the fault is gone or the time is over; returns the last word, and whether it had held meanwhile.
+    /// Asks until the fault is gone or the time is over; returns the last answer, and whether the probe held at any time.
     ///
-    /// A fault such as packet loss shows only now and then. So it is gone after two misses in a row, or after five once
-    /// it has been seen again.
+    /// A fault such as packet loss shows only now and then. So it counts as gone after two misses in a row, or after five if
+    /// the probe has held during this wait.
     package static func awaitEnd(
         within timeout: Duration, every pause: Duration, _ ask: () async throws -> Answer
     ) async throws -> (answer: Answer, hasHeld: Bool) {

@@ -14,15 +14,15 @@ package struct HealthCheck: Sendable {
 
     package init(probes: [(name: String, probe: any Probe)]) { self.probes = probes }
 
-    /// The same check for a lab that has just passed it.
+    /// The same check for a lab that has just passed it, which does not ask Argo CD for another refresh.
     package var repeated: HealthCheck {
         HealthCheck(probes: probes.map { ($0, ($1 as? ApplicationsHealthy)?.repeated ?? $1) })
     }
 
     /// Waits until all probes hold, and returns what each of them saw.
     ///
-    /// Only one probe is polled at a time, since a lab that is starting needs the cores. What held while a later probe
-    /// did not may have broken since, so with `together` it is checked again.
+    /// Only one probe is polled at a time, since a lab that is starting needs the cores. With `together`, probes that held
+    /// before a later one failed are checked again, since they may have broken meanwhile.
     ///
     /// - Throws: `Unhealthy` with every probe that does not hold when the time is over.
     package func wait(in testbed: Testbed, within timeout: Duration, together: Bool = true) async throws
@@ -46,7 +46,7 @@ package struct HealthCheck: Sendable {
                         seen[name] = try await probe.check(in: testbed)
                     } catch {
                         try Task.checkCancellation()
-                        // The last check names all that is wrong, and a probe that is slow to answer is never cut off.
+                        // End with a full check: it names every problem, and gives a slow probe time to answer.
                         guard .now < deadline, !(error is Hopeless) else {
                             return try await check(in: testbed)
                         }
@@ -94,7 +94,7 @@ package struct HealthCheck: Sendable {
         await withTaskGroup(of: (String, Result<String, any Error>).self) { group in
             for (name, probe) in probes {
                 group.addTask {
-                    // With the call inside the tuple, a release build of Swift 6.3 leaves the name unwritten.
+                    // Keep the call out of the tuple: with it inside, a release build of Swift 6.3 leaves `name` unset.
                     let result: Result<String, any Error>
                     do { result = .success(try await probe.check(in: testbed)) } catch {
                         result = .failure(error)

@@ -9,7 +9,7 @@ package struct OwnProbe: Probe {
 }
 
 extension ConfirmProbe {
-    /// A component's own probe; most of their faults come and go at once.
+    /// Makes a component's own probe; the default `within` is short because most faults appear and disappear at once.
     static func own(
         _ summary: String, within: Duration = .seconds(10), readsHistory: Bool = false,
         folder: MachineFolder? = nil,
@@ -22,7 +22,7 @@ extension ConfirmProbe {
 }
 
 extension NotYet {
-    /// The error of a probe that could not ask, which must not be taken for a fault that is gone.
+    /// The error of a probe that got no answer, which must not be mistaken for a fault that is gone.
     init(noAnswer why: String?) {
         self.init(why ?? "no answer")
         isTimeout = true
@@ -30,7 +30,7 @@ extension NotYet {
 }
 
 extension Testbed {
-    /// What a probe's program prints; if that fails, the probe has seen nothing.
+    /// The output of a probe's command; if the command fails, this throws a "no answer" error.
     func answer(of command: [String], on machine: String) async throws -> String {
         let output = try await run(command, on: machine, timeout: .seconds(30))
         guard output.exit == 0 else { throw NotYet(noAnswer: output.lastLine) }

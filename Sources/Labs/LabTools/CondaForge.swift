@@ -2,7 +2,7 @@ import EmbeddedPython
 import Foundation
 import Subprocess
 
-/// Installs packages of conda-forge without their dependencies: with `micromamba` where it is, else with `py-rattler`.
+/// Installs conda-forge packages without their dependencies, with `micromamba` if it is installed, else with `py-rattler`.
 ///
 /// Both check each download against the digest in the channel's index, and record that digest in `conda-meta`.
 enum CondaForge {

@@ -1,7 +1,7 @@
 import DrillManifest
 import Subprocess
 
-/// Runs a package manager of the host, with the user's own variables, which name his proxies and mirrors.
+/// Runs a package manager of the host with the user's environment, which may name proxies and mirrors.
 package enum Installer {
     /// Runs a command to its end; `next` is the advice if it fails.
     package static func run(_ command: [String], next: String) async throws {

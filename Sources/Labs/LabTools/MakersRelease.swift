@@ -46,7 +46,7 @@ struct MakersRelease {
         return "\(scratch)/\(name)"
     }
 
-    /// A checksum file has a digest alone, or lines as `sha256sum` prints them.
+    /// The published checksum; its file has a digest alone, or lines as `sha256sum` prints them.
     private func published() async throws -> String {
         let text = HostFiles.text(try await fetch(download.checksum, as: ".checksum")) ?? ""
         let lines = text.split(whereSeparator: \.isNewline).compactMap {
@@ -62,7 +62,7 @@ struct MakersRelease {
         return String(line.1)
     }
 
-    /// The file itself, or the one in an archive whose name begins like the program's.
+    /// The path of the program: the download itself or, in an archive, the file whose name starts with the program's.
     private func program(named program: String, in file: String) async throws -> String {
         let folder = "\(scratch)/.unpacked"
         let unpack: [String]

@@ -14,7 +14,7 @@ struct ToolDownload {
     let pins: Pins
     let progress: BringUp
 
-    /// Returns what the lock file is to say of the tools.
+    /// Downloads the tools, and returns their pins for the lock file.
     ///
     /// - Throws: `DrillError` with all downloads that have failed, so that one attempt shows everything that is missing.
     func fetch(_ tools: [Tool]) async throws -> Pins {
@@ -54,7 +54,7 @@ struct ToolDownload {
         try HostFiles.makePrivateFolder(opt)
         let packages = try await install(
             [tool.key] + tool.libraries, in: scratch, runningIn: "/opt/\(tool.name)")
-        // Its records name the host's folders.
+        // Remove `conda-meta`, because its records contain paths of the host.
         try FileManager.default.removeItem(atPath: "\(scratch)/prefix/conda-meta")
         try FileManager.default.moveItem(atPath: "\(scratch)/prefix", toPath: "\(opt)/\(tool.name)")
         return packages.mapValues(\.pin)
@@ -133,7 +133,7 @@ extension ProfileManifest.Tool {
         return downloads.isEmpty ? [key] + libraries : downloads.map(key(of:))
     }
 
-    /// Its makers' files; none if it comes from conda-forge.
+    /// The files to download from the tool's makers; none if it comes from conda-forge.
     fileprivate func downloads(on architecture: Architecture) -> [Release.Download] {
         architecture == .arm64 ? arm64?.downloads ?? [] : []
     }

@@ -22,7 +22,7 @@ package struct ToolStaging {
         try HostFiles.makePrivateFolder(folder)
     }
 
-    /// Moves one of its folders into its place; another process may have been faster, with the same result.
+    /// Moves a finished subfolder into the cache; it is no error if another process has already put the same there.
     package func keep(_ name: String, as target: String) throws {
         guard rename("\(folder)/\(name)", target) == 0 || HostFiles.isFolder(target) else {
             throw DrillError(

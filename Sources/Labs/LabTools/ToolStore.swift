@@ -16,10 +16,10 @@ package struct ToolStore {
 
     private var platform: String { architecture == .arm64 ? "linux-aarch64" : "linux-64" }
 
-    /// The folders with the programs of the machines and of the operator; a folder's name stands for its content.
+    /// The folders with the programs of the machines and of the operator; a folder is named after a digest of its content.
     package func fetch(progress: BringUp) async throws -> (machines: String, operator: String) {
         let tools = manifest.tools.filter { !$0.isForPlans }
-        // The tools for plans are tried with the others, so that one run names all that is missing, and pins all the rest.
+        // Also try the tools for plans now, so that one run reports everything that is missing and pins everything else.
         if try !HostFiles.isFolder(folder(of: tools, under: ToolLock(in: manifest.folder))) {
             do { _ = try await fetchForPlans(progress: progress) } catch let error as DrillError {
                 progress.note("warning: drills can run, but plans cannot: \(error)")

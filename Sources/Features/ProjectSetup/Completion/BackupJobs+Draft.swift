@@ -2,7 +2,7 @@ import Basics
 import JobWatching
 
 extension DataCoverage {
-    /// The lines of a case's `backup`, for some jobs with the sentences that say why they are needed.
+    /// The YAML lines of a case's `backup` key; `needed` maps a job's number to the reason why the case needs that job.
     func backupKey(_ needed: [Int: String]) -> [String] {
         let inOrder = needed.sorted(by: <)
         let steps = inOrder.compactMap { jobs[$0.key]?.scheduled.yaml }.reduce(into: [String]()) {

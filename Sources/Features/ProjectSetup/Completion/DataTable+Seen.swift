@@ -9,16 +9,16 @@ import ManifestRuntime
 import Surveys
 
 extension DataTable {
-    /// Runs the jobs of a lab in a scratch sandbox; nil for a lab without a manifest.
+    /// Builds the table by running the lab's backup jobs in a scratch sandbox; nil for a lab without a manifest.
     ///
-    /// Nothing depends on the table, so it has only a remark if that fails.
+    /// Nothing depends on the table, so a failure gives an empty table with a remark instead of an error.
     package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable?
     {
         guard let profile = environment.profile as? ManifestProfile else { return nil }
         var coverage: DataCoverage?
         do {
             try await ScratchSandbox.with(environment.prepare()) { scratch in
-                // A job cannot be seen to save a store that is empty.
+                // Write some records first: if a store is empty, nothing shows that a job backs it up.
                 let clients = try LedgerClients(
                     in: scratch.system.sandbox,
                     journal: URL(filePath: scratch.system.sandbox.log("first-writes")),

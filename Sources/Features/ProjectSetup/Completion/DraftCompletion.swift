@@ -11,26 +11,26 @@ import Runbooks
 import StrictYAML
 import Surveys
 
-/// What a running lab has, as far as it has worked when it was tried.
+/// The services, probes and stores of a running lab that worked when they were tried.
 struct LabContents: Sendable {
     var services: [FoundService] = []
     var probes: [(name: String, yaml: String)] = []
     var data: [FoundData] = []
-    /// The drills that need no trial of a section.
+    /// The drills that can be drafted without trying a runbook section.
     var firstDrills: [DraftedDrill] = []
-    /// A drill for a service that starts again by itself, in case that no section starts one.
+    /// A drill that crashes a service which restarts by itself; it is added only if no other drill kills a service.
     var crash: DraftedDrill?
-    /// What was found and is not covered, in sentences.
+    /// One sentence for each thing that was found but that no probe or store covers.
     var gaps: [String] = []
 
-    /// Adds the stores that work, and names the data that has none.
+    /// Adds the stores that work, and adds a gap for data that no store covers.
     mutating func addStores(foundBy search: StoreSearch, in lab: LabAccess) async throws {
         let tried = try await search.tryAll(in: lab)
         data += tried.data
         gaps += tried.gaps
     }
 
-    /// A unit or a container of a survey.
+    /// The service for a unit or a container that a survey has found.
     func service(_ item: LabSurvey.Item) -> FoundService {
         services.first { $0.name == item.name && $0.machine == item.place }
             ?? FoundService(unit: item.name, on: item.place)
@@ -50,7 +50,7 @@ struct DraftCompletion {
     /// Nil unless the lab of a profile is up.
     init?(of name: String, in repository: String) throws {
         let project = Checkout(path: repository)
-        // A draft that no longer fits the repository is written again.
+        // If the draft no longer fits the repository, return nil, so that `init` writes it again.
         guard let profile = try? Self.profile(name, of: project), let lab = try LabAccess(of: profile) else {
             return nil
         }
@@ -68,7 +68,7 @@ struct DraftCompletion {
         return try ManifestProfile(name: name, manifest: manifest, collections: project.ansibleCollections)
     }
 
-    /// Saves after each drill, so that Ctrl-C keeps what is drafted.
+    /// Completes the draft, and saves after each drill, so that Ctrl-C loses nothing that is already drafted.
     ///
     /// - Parameter found: The page that seems to be the runbook, for a manifest that names none.
     mutating func write(runbook found: RunbookChoice?, in environment: () throws -> DrillEnvironment)
@@ -111,7 +111,7 @@ struct DraftCompletion {
         return result
     }
 
-    /// Only a verdict of the same case with the same section counts.
+    /// Builds the data table; a verdict counts only if its drill and its runbook section have not changed since.
     private func table(from coverage: DataCoverage?, in environment: DrillEnvironment) async throws
         -> DataTable?
     {
@@ -134,7 +134,7 @@ struct DraftCompletion {
         return coverage.table(of: profile, verdicts: verdicts)
     }
 
-    /// A lab that has never booted may run units that no boot starts, and no drill could begin with their probes.
+    /// Tries the parts of a rebooted lab; before a reboot, units may run that no boot starts, whose probes would fail.
     private mutating func tryLab(in environment: () throws -> DrillEnvironment) async throws -> WorkingParts {
         let started = try await PlayCheck(of: profile, cache: .standard()).startedUnits
         guard !lab.hasBooted else { return try await WorkingParts(lab, started: started) }
@@ -174,7 +174,7 @@ struct DraftCompletion {
         let tried = try await Reporter.shared.preparing("trying the lab") { [lab] in
             try await TriedCluster(lab)
         }
-        // A page with the default name counts without a key, but it needs the same settings as any other.
+        // A page with the default name is the runbook even without a `runbook` key, but it needs that key's settings too.
         let hasRunbook = try isFirst ? edit.names(under: "runbook") != nil : profile.manifest.hasRunbook
         let procedures = try hasRunbook ? profile.runbook().procedures : found?.procedures ?? []
         var draft = try ClusterDrills(
@@ -194,7 +194,7 @@ struct DraftCompletion {
         return contents
     }
 
-    /// Adds drills whose sections were not followed, unless `validate` would refuse such a section.
+    /// Adds drills without trying their sections, and skips a drill whose section `validate` would refuse.
     private mutating func addUntried(_ drills: [DraftedDrill]) async throws {
         for drill in drills {
             if drill.section != Runbook.noSection {

@@ -9,11 +9,11 @@ struct DraftedDrill: Sendable {
     var name: String
     var section = Runbook.noSection
     var caseName: String
-    /// The lines of its case, after the name.
+    /// The YAML lines of the case that follow its name.
     var keys: [String]
     var classes = "ansible, recovery"
     var lossBudget = "0 writes"
-    /// The lines of the drill before its cases, and those that it needs under `runbook.steps`.
+    /// The drill's YAML lines before `cases`, and the lines that the drill needs under `runbook.steps`.
     var settings: [String] = [], stepRules: [String] = []
 
     var lines: [String] {
@@ -21,7 +21,7 @@ struct DraftedDrill: Sendable {
         return ["\(name):"] + head.map { "  \($0)" } + keys.map { "      \($0)" }
     }
 
-    /// The lines of a key with its comment; none if it has no value.
+    /// The YAML lines of a key, with the reason as a comment above it; none if there are no values.
     static func key(_ name: String, _ values: [String], because reason: String) -> [String] {
         guard let first = values.first else { return [] }
         return ["# \(reason.withoutControls)"]
@@ -38,7 +38,7 @@ struct DraftedDrill: Sendable {
         return drill
     }
 
-    /// The rule by which a person does something at the machines before a block.
+    /// The entry of `runbook.steps` that makes a person act on the machines (such as `replace`) before a block runs.
     static func manualStep(_ action: String, before block: Block, in section: Section) -> String {
         let line = block.script.split(separator: "\n").first.map(String.init) ?? ""
         let written = block.written?.split(separator: "\n").first.map(String.init) ?? line
@@ -46,7 +46,7 @@ struct DraftedDrill: Sendable {
             "- {block: \(YAMLText.quoted(written)), under: \(YAMLText.quoted(section.title)), nth: 1, manual: {minutes: 5, does: \(action)}}"
     }
 
-    /// The same drill, in which some stores go back to the time of the backup.
+    /// The same drill, but these stores may lose the writes made since the backup.
     func losing(_ stores: [String]) -> DraftedDrill {
         guard !stores.isEmpty else { return self }
         var drill = self
@@ -60,7 +60,7 @@ struct DraftedDrill: Sendable {
 }
 
 extension DraftedDrill {
-    /// - Parameter settings: The files that the section puts back, of which those of the service are broken.
+    /// - Parameter settings: The files that the section restores; the drill breaks those of the service, or else the first.
     init(
         breaking settings: [(machine: String, path: String)], of service: FoundService?,
         following title: String

@@ -3,13 +3,13 @@ import LabInfrastructure
 import StrictYAML
 import Surveys
 
-/// A unit or a container that the plays have brought, with the commands that check, kill and start it.
+/// A systemd unit or a container that the plays have installed, with the commands that check, kill and start it.
 struct FoundService: Sendable, Hashable {
     let name: String
     let machine: String
     /// `systemctl`, `docker` or `podman`.
     let manager: String
-    /// False for a unit whose program systemd does not know, as with a script of init.d.
+    /// False for a unit whose main process systemd does not know, such as an init.d script.
     var hasMainProcess = true
 
     static func == (left: Self, right: Self) -> Bool {
@@ -18,14 +18,14 @@ struct FoundService: Sendable, Hashable {
 
     func hash(into hasher: inout Hasher) { hasher.combine([name, machine, manager]) }
 
-    /// Every server has these, or they only carry the others.
+    /// Units that every server has, or that only host other services, like `docker`.
     static let stock = [
         "ssh", "sshd", "cron", "dbus", "rsyslog", "polkit", "qemu-guest-agent", "avahi-daemon", "containerd",
         "docker",
         "unattended-upgrades",
     ]
 
-    /// Those that run, containers first; of the stock units only those that the plays start.
+    /// The running services, containers first; a unit in `stock` is included only if the plays start it.
     static func all(in survey: LabSurvey, started: [String]) -> [FoundService] {
         let containers = survey.items(.container).map { item in
             let hasDocker = survey.items(.unit).contains {
@@ -55,7 +55,7 @@ struct FoundService: Sendable, Hashable {
     var stem: String { String(name.prefix { $0 != "@" }) }
 
     var probe: LabCommand {
-        // Such a unit stays active when its last process is gone.
+        // A unit without a main process stays `active` after its last process is gone, so check its `SubState`.
         guard hasMainProcess else { return command(property("SubState") + " | grep -x running") }
         return command(
             isUnit
@@ -106,7 +106,7 @@ struct FoundService: Sendable, Hashable {
         )
     }
 
-    /// Succeeds once that has happened.
+    /// Succeeds once its manager has restarted it.
     var hasRestarted: LabCommand { command(property("NRestarts", "RestartCount") + " | grep -vx 0") }
 
     private var word: String { name.asShellWord }

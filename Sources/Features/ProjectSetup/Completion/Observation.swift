@@ -7,25 +7,25 @@ struct Observation {
     let restoration: Restoration
     /// The stores that went back to the state of a backup.
     var rolledBack: [FoundData] = []
-    /// The numbers of the jobs that it needs, each with the sentence that says why.
+    /// The backup jobs that the section needs: each job's number, with a sentence that says why.
     var backups: [Int: String] = [:]
-    /// Whether it has worked only once the databases were dropped.
+    /// Whether the section worked only after the databases were dropped.
     var neededDrop = false
-    /// Why it has not reached its end; nil if it has.
+    /// Why the section failed before its end; nil if it did not fail.
     var failure: String?
     /// The probes that fail after it; nil if the lab is healthy.
     var harm: String?
     var duration = Duration.zero
     var setUp: SetUpChange?
 
-    /// The units and containers that it has started again, without those that every server has.
+    /// The units and containers that the section has restarted, except the units that every server has.
     var started: [LabSurvey.Item] {
         restoration.restarted.filter {
             $0.kind == .container || !FoundService(unit: $0.name, on: $0.place).isStock
         }
     }
 
-    /// What it has put back.
+    /// The paths, claims and databases that the section has restored.
     var targets: Targets {
         var found = Targets()
         for path in restoration.paths { found.paths[path.machine, default: []].insert(path.name) }

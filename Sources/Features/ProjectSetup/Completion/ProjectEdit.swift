@@ -5,7 +5,7 @@ import Machines
 import Runbooks
 import StrictYAML
 
-/// Adds to a manifest and its map as text, so that all which the user has written stays as it is.
+/// Edits a manifest and its recovery map as text, so that everything the user has written stays as it is.
 ///
 /// It removes only text that is still exactly as the first `init` drafted it.
 struct ProjectEdit {
@@ -32,7 +32,7 @@ struct ProjectEdit {
         return entry.map { ((try? $0.value.entries()) ?? []).map(\.key) }
     }
 
-    /// Removes the first of some drafted texts that the manifest has; returns whether it had one.
+    /// Removes the first of these drafted texts that is in the manifest; returns whether one was removed.
     mutating func remove(drafted texts: [String]) -> Bool {
         guard let text = texts.first(where: manifest.has), !manifest.has(text + "    ") else { return false }
         manifest.replace(text, with: "")
@@ -75,7 +75,7 @@ struct ProjectEdit {
         manifest = lines.joined(separator: "\n")
     }
 
-    /// Adds lines at the beginning of a key that is in another one.
+    /// Adds lines at the beginning of the nested key `parent.key`.
     mutating func add(_ new: [String], under key: String, in parent: String) throws {
         guard try names(under: parent)?.contains(key) == true else {
             return try add(["\(key):"] + new.map { "  \($0)" }, under: parent)
@@ -101,7 +101,7 @@ struct ProjectEdit {
         if !lines.allSatisfy(manifest.has) { try add(lines, under: "steps", in: "runbook") }
     }
 
-    /// Gives each entry of `key: {a: b, c: d}` a line, if all its values are plain.
+    /// Rewrites `key: {a: b, c: d}` with one entry per line, if all its values are plain scalars.
     private mutating func unfold(_ key: String) {
         manifest.replace(/(?m)^(\w+): *\{([\w .\/:,-]+)\}(.*)$/) { line in
             let entries = line.2.split(separator: ",").map {
@@ -149,7 +149,7 @@ struct ProjectEdit {
             && waivers.allSatisfy { $0.section != section || map.has(draft(of: $0)) }
     }
 
-    /// Waives those of some sections that the map does not have.
+    /// Adds a waiver for each of these sections that has neither a row nor a waiver in the map.
     mutating func waive(_ sections: [String]) throws {
         let known = try rows.map(\.section) + waivers.map(\.section)
         for section in sections where !known.contains(section) {

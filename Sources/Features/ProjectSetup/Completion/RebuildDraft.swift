@@ -4,7 +4,7 @@ import LabComponents
 import Runbooks
 import Surveys
 
-/// The loss of a whole machine, as a drill for a section that runs the plays and then restores its data.
+/// Drafts a drill that destroys a whole machine, for a section that runs the plays and then restores the machine's data.
 struct RebuildDraft {
     let machine: String
     private let section: Section, seen: Observation, jobs: DataCoverage

@@ -20,7 +20,7 @@ extension DraftedDrill {
         self.init(
             name: ProjectDraft.drill(titled: section.title), section: section.title,
             caseName: "primary switched off", keys: keys, lossBudget: "5 s")
-        // The first step may only make sure that the old primary is down.
+        // Skip the first step: it may contact the old primary only to make sure that it is down.
         let visit = section.steps.dropFirst().first { $0.hosts.contains(machine) }
         guard let block = visit?.blocks.first, !section.steps.contains(where: { $0.role == .human }) else {
             return

@@ -5,13 +5,13 @@ import Runbooks
 import StrictYAML
 import Surveys
 
-/// The loss of all data of the service that a section restores, as a drill.
+/// Drafts a drill that deletes all data of the service that a section restores.
 struct RestoreDraft {
     let seen: Observation
     let loss: ServiceLoss
     let contents: LabContents
 
-    /// Beside a lost claim, a database that the section restores loses its claim too.
+    /// The claims that the fault deletes; if it deletes any, it also deletes the claims of the restored databases.
     private var claims: [String] {
         let own =
             loss.claims + loss.stores.filter { [.folder, .sqlite].contains($0.store.kind) }.flatMap(\.claims)
@@ -38,14 +38,14 @@ struct RestoreDraft {
     var deletions: [LabCommand] { loss.paths.deletions(stopping: seen.started.map(contents.service)) }
 
     /// - Parameters:
-    ///   - backup: The lines of that key.
+    ///   - backup: The YAML lines of the case's `backup` key.
     ///   - stores: The names of the manifest's stores.
     func drill(following title: String, backup: [String], stores: [String], onBase: Bool) -> DraftedDrill {
         let faults =
             emptied.map { seen.neededDrop && $0.isInServer ? $0.drop : $0.deletion }
             + (claims.isEmpty ? [] : ["{use: claim.delete, claim: \(YAMLText.list(claims))}"])
             + deletions.map(\.yaml)
-        // A service that goes on running may make some of its other files again at once.
+        // A service that keeps running may recreate its other files at once, so then confirm only the restored ones.
         let missed = seen.started.isEmpty ? loss.restored : loss.paths
         let keys =
             backup + DraftedDrill.key("inject", faults, because: reason)

@@ -8,10 +8,10 @@ import ManifestRuntime
 import Runbooks
 import Surveys
 
-/// A scratch lab whose jobs have run, and in which one can see what a section does.
+/// Follows runbook sections in a scratch lab whose backup jobs have run, to see what each section restores.
 ///
-/// Each store takes a numbered record before each job and each section. So the last record that it has after a section
-/// shows whether it was restored, and from the backup of which job, wherever that is kept.
+/// A numbered record is written to each store before each job and each section. After a section, a store's last record shows
+/// whether the store was restored, and from which job's backup, wherever that backup is kept.
 struct RestoreTrial {
     /// What is destroyed before a section is followed.
     enum Loss {
@@ -22,12 +22,12 @@ struct RestoreTrial {
     let backups: BackupJobs
     /// Nil unless the lab is on a built-in base.
     let badCommits: BadCommitDraft?
-    /// Whether it is no longer fit for another section.
+    /// Whether the lab is too changed or damaged to try another section.
     private(set) var isSpoiled = false
     private let scratch: ScratchSandbox, lab: LabAccess, stores: [FoundData], services: [FoundService]
     private let timeout: Duration, playsTime: Duration
     private var survey: LabSurvey
-    /// The number of the last record, which is above those of all jobs.
+    /// The number of the last record written; it starts above the numbers that the jobs use.
     private var record = 1000
 
     init(
@@ -45,7 +45,7 @@ struct RestoreTrial {
         timeout = profile.manifest.settle * testbed.slowdown
         badCommits = profile.gitOps == nil ? nil : try await BadCommitDraft(in: lab)
         backups = try await BackupJobs(in: scratch, of: profile, stores: stores, byHand: byHand)
-        // What a job does when its hour comes would be taken for the work of a section.
+        // Pause cron, or the work of a job that starts on its schedule would be mistaken for the work of a section.
         _ = try await lab.lines(on: lab.machines) { _ in
             "systemctl kill --kill-whom=main --signal=STOP cron || true"
         }
@@ -53,7 +53,7 @@ struct RestoreTrial {
         survey = try await scratch.survey()
     }
 
-    /// Follows a section.
+    /// Causes the loss, if there is one, then follows a section and reports what it changed.
     mutating func observe(_ section: Section, after loss: Loss?) async throws -> Observation {
         record += 1
         let written = await lab.write(record, to: stores)
@@ -104,7 +104,7 @@ struct RestoreTrial {
             section, stepDeadline: timeout + (section.runsPlays ? max(playsTime * 3, .seconds(300)) : .zero))
     }
 
-    /// Most dumps load only where their tables are gone, and some only where their database is.
+    /// Follows a failed section again with the tables gone, then with the databases gone, since most dumps load only then.
     ///
     /// - Returns: Whether the databases had to be dropped; nil if the section fails in any case.
     private func retryWithoutData(_ section: Section) async throws -> Bool? {
@@ -118,7 +118,7 @@ struct RestoreTrial {
 
     /// Stops all services, adds an empty line to each configuration file, and follows a section.
     ///
-    /// - Returns: The first service that runs again, and the files that are as they were.
+    /// - Returns: The first service that the section started again, and the files that it restored.
     mutating func repairs(by section: Section) async throws -> (
         service: FoundService?, settings: [(machine: String, path: String)]
     ) {
@@ -128,7 +128,7 @@ struct RestoreTrial {
             try await lab.output(
                 of: LabCommand(Self.mark, on: machine), input: paths.joined(separator: "\n") + "\n")
         }
-        // It may fail at a check that needs one of the others.
+        // Ignore a failure: the section may have a check that needs another of the stopped services.
         _ = try await follow(section)
         var started = [FoundService]()
         var putBack = [(String, String)]()
@@ -151,7 +151,7 @@ struct RestoreTrial {
         rm -rf /run/drill-settings; mkdir -m 700 /run/drill-settings
         while read -r file; do [ ! -w "$file" ] || { cp --parents "$file" /run/drill-settings; echo >>"$file"; }; done
         """#
-    /// Prints the files that are as they were, and puts the others back.
+    /// Prints the marked files that the section has restored, and restores the others.
     private static let unmark = #"""
         cd /run/drill-settings
         find . -type f -printf '/%P\n' | sort | while read -r file; do
@@ -163,7 +163,7 @@ struct RestoreTrial {
     mutating func isRestored(_ servers: [LabSurvey.Item], by section: Section, after deletions: [LabCommand])
         async throws -> Bool
     {
-        // The records of a store have shown that already.
+        // If every server has a store, the records of the stores have already given the answer.
         guard !deletions.isEmpty,
             servers.contains(where: { server in !stores.contains { $0.isServed(by: server) } })
         else { return false }

@@ -6,7 +6,7 @@ import ManifestRuntime
 import Runbooks
 
 extension ScheduledJob {
-    /// The sections and playbooks that are named like a backup; only a trial shows whether a restore needs one.
+    /// The backups that a person runs: sections or playbooks named like a backup; a trial shows whether a restore needs one.
     static func byHand(among sections: [Section], of profile: ManifestProfile) -> [ScheduledJob] {
         let own = sections.filter { isNamedLikeABackup($0.title) }
         guard own.isEmpty, let tree = profile.manifest.files.tree, !profile.inventories.isEmpty else {
@@ -23,7 +23,7 @@ extension ScheduledJob {
         return playbooks.map { ScheduledJob(LabCommand("ansible-playbook \($0.asShellWord)")) }
     }
 
-    /// "Take a backup" and "Back up the notes" are, but "The backup has failed" is not.
+    /// True for "Take a backup" and "Back up the notes", but false for "The backup has failed".
     static func isNamedLikeABackup(_ title: String) -> Bool {
         let form =
             /[\d. ]*(how to )?((tak|mak|creat|run|manual|faire)\w* .*)?(back(ing)? ?ups?|snapshots?|dumps?|sauvegarder?)( (the|a|all|of|by|now|la|le|les)\b.*)?:?/

@@ -7,11 +7,11 @@ import Runbooks
 import StrictYAML
 import Surveys
 
-/// Follows sections in scratch labs, and derives from what each does the disaster that it recovers from.
+/// Follows runbook sections in scratch labs, and infers from each section's effects which disaster it recovers from.
 struct SectionTrials {
     enum Outcome {
         case drill(DraftedDrill)
-        /// The reason, and the next step.
+        /// No drill was drafted; the text gives the reason and the next step.
         case none(String)
     }
 
@@ -19,17 +19,17 @@ struct SectionTrials {
     private enum TrialResult {
         case outcome(Outcome)
         case restore(Observation)
-        /// The section is tried once more after a loss; the outcome counts if that shows no more.
+        /// Try the section again after this loss, and use the given outcome if the second trial shows nothing new.
         case retry(after: RestoreTrial.Loss, or: Outcome)
     }
 
     private(set) var notes: [String] = []
-    /// What the jobs of the first lab have done.
+    /// Which data the backup jobs saved in the first scratch lab.
     private(set) var coverage: DataCoverage?
     private let profile: ManifestProfile
     private let contents: LabContents
     private let playsTime: Duration
-    /// What each section was seen to restore of its own services, unless it rebuilds a machine.
+    /// By section title: the services that the section restores, and their data; sections that rebuild are left out.
     private var restored: [String: (targets: Targets, services: Set<String>)] = [:]
 
     private static let byHand = "the fault must be written by hand (docs/other-recoveries.md)"
@@ -41,7 +41,7 @@ struct SectionTrials {
         self.playsTime = playsTime
     }
 
-    /// One lab serves for as long as the sections leave it healthy and with all its data.
+    /// Tries the sections, and reuses one scratch lab for as long as they leave it healthy and with all its data.
     ///
     /// A drill that depends on what other sections restore is reported last, so that their order does not matter.
     mutating func run(
@@ -97,7 +97,7 @@ struct SectionTrials {
         }
     }
 
-    /// Sections that would restore all data of the lab.
+    /// The extreme assumption that the other sections restore all data of the lab.
     private var everything: ServiceLoss.Others {
         var others = ServiceLoss.Others()
         others.restored.machines = Set(profile.manifest.machines.map(\.name))
@@ -227,7 +227,7 @@ struct SectionTrials {
                 ))
     }
 
-    /// A service may write a few of its files again whenever it starts.
+    /// Whether the section restored files, and did not just restart a service that rewrites a few files at each start.
     private func hasRestoredFiles(_ seen: Observation, in data: LabData) -> Bool {
         guard !seen.restoration.mayBeARestart else { return false }
         let started = seen.started.map(\.service)

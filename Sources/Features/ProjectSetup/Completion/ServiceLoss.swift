@@ -6,21 +6,21 @@ import Surveys
 
 /// All data of the services that a section restores.
 ///
-/// The section only tells which services are meant.
+/// The section decides which services these are, but their data also includes files that the section does not restore.
 struct ServiceLoss {
-    /// Those that the section starts again, or else whose data it puts back.
+    /// The services that the section restarts, or else those whose data it restores.
     private(set) var services: Set<String> = []
-    /// What the section was seen to put back, without what is another service's and has a section of its own.
+    /// The paths that the section restored, except those of another service that has its own section.
     private(set) var restored: [Restoration.Path] = []
-    /// The other files of these services, and the rest of each folder in which it puts files back.
+    /// The other files of these services, and the remaining files of each folder in which the section restores files.
     private(set) var further: [Restoration.Path] = []
     private(set) var claims: [String] = []
     /// The stores that are emptied.
     private(set) var stores: [FoundData] = []
-    /// What is theirs too, and is left to another section.
+    /// Data of these services that is not deleted, because another section restores it.
     private(set) var spared: [String] = []
 
-    /// What all other sections are for.
+    /// The data and the services that all other sections restore.
     struct Others {
         var restored = Targets()
         var services: Set<String> = []
@@ -48,7 +48,7 @@ struct ServiceLoss {
             putBack.filter { file in file.server == nil && restored.contains { $0.has(file) } }.map(\.root.id)
         )
         let rest = data.files.filter { file in
-            // These folders also have programs, and the files of people.
+            // /opt and /home also hold programs and personal files, so a file there is not deleted just for being nearby.
             let isMixed = file.root.isExtra && ["/opt", "/home"].contains(where: file.path.isAt)
             let isBeside = roots.contains(file.root.id) && !isMixed && file.services.isEmpty
             return !own.has(file) && (isBeside || !file.services.isDisjoint(with: services))
@@ -68,7 +68,7 @@ struct ServiceLoss {
     > {
         let started = Set(seen.started.map(\.service)).intersection(data.files.flatMap(\.services))
         guard started.isEmpty else { return started }
-        // A server in a unit may have the databases of many services. One in a container is a part of its project.
+        // A database server in a unit may serve many services, but one in a container belongs to its Compose project.
         let databases = data.parts.filter { part in
             seen.rolledBack.contains { $0.store.settings["container"] != nil && $0.is(part) }
         }
@@ -76,7 +76,7 @@ struct ServiceLoss {
         return owners.dropFirst().reduce(owners.first ?? []) { $0.intersection($1) }
     }
 
-    /// A server whose files the section does not replace keeps them, and loses its databases.
+    /// Adds the remaining data to the loss; a server whose files the section does not replace loses only its databases.
     private mutating func add(
         _ rest: [LabFile], of data: LabData, stores all: [FoundData], seen: Observation, elsewhere: Targets
     ) {
@@ -116,7 +116,7 @@ extension Restoration.Path {
 extension [Restoration.Path] {
     var machines: [String] { map(\.machine).distinct }
 
-    /// For each machine, the command that stops some services and deletes these.
+    /// For each machine, the command that stops the services and deletes these paths.
     ///
     /// A folder itself stays, since it may be a mount point.
     func deletions(stopping services: [FoundService]) -> [LabCommand] {
@@ -131,7 +131,7 @@ extension [Restoration.Path] {
         }
     }
 
-    /// For each machine, the command that succeeds if they are deleted.
+    /// For each machine, the command that succeeds if these paths hold no data any more.
     var absences: [LabCommand] {
         machines.map {
             LabCommand(#"test -z "$(find \#(words(on: $0)) -type f -size +0 2>/dev/null)""#, on: $0)

@@ -11,13 +11,13 @@ import Surveys
 struct SiteProbes {
     /// A line of `sites.py`.
     private struct Site: Decodable {
-        /// Nil if it is only declared.
+        /// Nil if the server's settings declare the site, but no page of it was found.
         let scheme: String?
         let name: String
         let path: String
     }
 
-    /// The sites whose probe gets a page, and why each other one does not.
+    /// The sites whose probe gets a page, and for each other site the reason to doubt that it works.
     private var reached: Set<String> = [], doubts: [String: String] = [:]
     private var names: Set<String> = []
 
@@ -28,7 +28,7 @@ struct SiteProbes {
         }
     }
 
-    /// The first probe is that of the port itself, if it answers without a site's name.
+    /// The probes for the sites behind a port; if the port answers without a site name, its own probe comes first.
     mutating func probes(of port: LabSurvey.Item, in lab: LabAccess) async -> [(
         name: String, yaml: String
     )] {
@@ -39,7 +39,7 @@ struct SiteProbes {
         for site in sites {
             let path = site.path == "/" ? "" : site.path
             let name = site.name == host ? "port \(port.name)\(path) on \(port.place)" : site.name + path
-            // A rule may allow only production's network and the machine itself.
+            // Also try from the machine itself: an access rule may allow only production's network and localhost.
             let ways: [(host: String, machine: String?)] =
                 (isLocal ? [] : [(host, nil)]) + [("localhost", port.place)]
             guard let best = await bestAnswer(of: site, port: port.name, by: ways, in: lab) else {
@@ -87,7 +87,7 @@ struct SiteProbes {
         return "{use: http, \(client)url: \(YAMLText.quoted(url)), status: \(status)}"
     }
 
-    /// The first way that gets a page, or else the first that gets an answer.
+    /// The status and probe of the first way that gets a page (status below 300), or else of the first that gets any answer.
     private func bestAnswer(
         of site: Site, port: String, by ways: [(host: String, machine: String?)], in lab: LabAccess
     ) async -> (status: Int, probe: String)? {
@@ -95,7 +95,7 @@ struct SiteProbes {
         var first: (status: Int, probe: String)?
         for (host, machine) in ways {
             let route = site.name == host ? "" : "--connect-to \(site.name)::\(host): "
-            // A redirect that leads out of the lab is the answer itself.
+            // If a redirect leads out of the lab, following it fails, so try again and take the redirect as the answer.
             for options in ["-ksSL", "-ksS"] {
                 let curl =
                     "curl \(options) -m 10 -o /dev/null -w %{http_code} \(route)\(scheme)://\(site.name):\(port)\(site.path)"

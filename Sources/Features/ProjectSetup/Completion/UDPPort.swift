@@ -1,6 +1,6 @@
 import JobWatching
 
-/// A UDP port on which a server of the lab can be reached, and which no probe and no question asks.
+/// A UDP port on which a server of the lab listens, and which no probe or survey question checks.
 struct UDPPort: Equatable {
     let number: Int
     let machine: String
@@ -28,19 +28,19 @@ struct UDPPort: Equatable {
                 let number = address.split(separator: ":").last.flatMap({ Int($0) })
             else { continue }
             let unit = fields.count > 2 ? FoundService(unit: fields[2], on: machine) : nil
-            // Docker opens the ports of its containers.
+            // Docker does not count as a stock unit here, because it opens the ports of its containers.
             let isStock = unit?.isStock == true && unit?.name != "docker"
-            // DHCP's clients have ports of their own. Other clients get a random one, from 32768 on.
+            // DHCP clients use the ports 68 and 546. Other clients get a random port from 32768 up.
             let isClient =
                 [68, 546].contains(number) || (number >= 32768 && fields.count > 1 && unit?.name != "docker")
-            // DNS is asked over UDP too.
+            // Skip port 53, because the survey's DNS questions already use UDP.
             guard !isStock, !isClient, number != 53 else { continue }
             found[number] = UDPPort(number: number, machine: machine, unit: unit)
         }
         return found.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    /// The sentence that says that it is not covered.
+    /// The note that tells the user that nothing checks this port.
     var gap: String {
         "nobody asks UDP port \(number) on \(machine)\(unit.map { " (\($0.name))" } ?? ""); "
             + "next: add a probe that asks it as a client would"

@@ -4,14 +4,14 @@ import Machines
 import Runbooks
 import Surveys
 
-/// The services, probes and stores of a lab's machines that have worked when they were tried.
+/// The services, probes and stores on a lab's machines that worked when they were tried.
 struct WorkingParts {
     private let lab: LabAccess
     private var sites = SiteProbes()
     /// The units that only do some work after a boot, and then end by themselves.
     private var ending: [FoundService] = []
     private(set) var contents = LabContents()
-    /// Those that ran when the plays ended, and have not come back after the boot that followed.
+    /// The services that ran when the plays ended, but did not come back after the reboot that followed.
     private(set) var notBooted: [FoundService] = []
 
     /// Surveys a lab, and tries what it finds; `started` are the units that the plays start.
@@ -24,7 +24,7 @@ struct WorkingParts {
                 contents.gaps.append("\(service.label) does not become healthy")
             }
         }
-        // Their ports and databases are open only now.
+        // Survey again: the ports and databases of the services are open only now that they are healthy.
         let survey = try await lab.survey()
         let udpPorts = try await UDPPort.all(in: lab)
         try await leaveOutWhatEnds(besidesServersOf: survey, and: udpPorts)
@@ -40,7 +40,7 @@ struct WorkingParts {
         contents.firstDrills = [powerCut]
     }
 
-    /// Watches each unit that has no port until it has run for a while, since it may only do some work after a boot.
+    /// Watches each unit without a port for a while, and leaves it out if it ends, as a one-time job at boot does.
     private mutating func leaveOutWhatEnds(besidesServersOf survey: LabSurvey, and udpPorts: [UDPPort])
         async throws
     {
@@ -71,9 +71,9 @@ struct WorkingParts {
         contents.probes.append((name, socket.yaml))
     }
 
-    /// Finds what was lost in the boot that comes before a lab is up.
+    /// Finds the services that did not come back in the reboot that ends the build of a lab.
     ///
-    /// Without this, a power cut would not miss it.
+    /// Without this, the power cut drill would pass although those services stay down.
     private mutating func findWhatDidNotBoot(on machine: String, started: [String]) async throws {
         var stopped = started.map { FoundService(unit: $0, on: machine) }
         for manager in ["docker", "podman"] {
@@ -86,7 +86,7 @@ struct WorkingParts {
             guard try await !lab.succeeds(service.probe), try await lab.succeeds(service.start) else {
                 continue
             }
-            // One that ends by itself is a job, such as a migration.
+            // A service that ends by itself is a job, such as a migration, and does not count.
             if try await lab.succeeds(service.probe, within: .seconds(10)),
                 try await !lab.succeeds(service.probe.negated, within: .seconds(5))
             {

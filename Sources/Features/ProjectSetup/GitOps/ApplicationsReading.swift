@@ -11,26 +11,26 @@ struct ApplicationsReading: Decodable {
     /// Places with Applications that the roots do not reach.
     let otherRoots: [String]
     let namespace: String
-    /// The folder of each URL.
+    /// The local folder of each repository, by its URL.
     let repositories: [String: String]
     /// The URLs of repositories of which there is no clone, and which can be downloaded.
     let foreign: [String]
-    /// Those that cannot, because they are in production or need SSH.
+    /// The URLs of repositories without a clone that cannot be downloaded, because they are in production or need SSH.
     let toClone: [String]
     let deployed: [String]
-    /// The reason for each name.
+    /// The Applications to skip, each with the reason.
     let skip: [String: String]
     /// The parts of deployed Applications that would be skipped if they were alone, each with the reason.
     let doubtful: [String: String]
     /// What could not be read, each with its file.
     let problems: [String]
-    /// ApplicationSets whose Applications only Argo CD can tell.
+    /// ApplicationSets whose Applications only a running Argo CD can list.
     let unread: [String]
     /// The hosts that production serves.
     let production: [String]
     /// The addresses of the LAN.
     let networks: [String]
-    /// Those for which the lab has nothing, with the Applications that name each.
+    /// The addresses for which the lab has no stand-in, each with the Applications that use it.
     let unreachable: [String: [String]]
     /// The hosts of charts and images, some with a port.
     let hosts: [String]
@@ -46,15 +46,15 @@ struct ApplicationsReading: Decodable {
     let vaultFolders: [String]
     let postgresFolders: [String]
     let postgresHosts: [String]
-    /// The reason for each OpenTofu root that the lab cannot apply.
+    /// The OpenTofu roots that the lab cannot apply, each with the reason.
     let leftOut: [String: String]
-    /// A value for each variable of the other roots that has none.
+    /// A made-up value for each variable without a value in the OpenTofu roots that the lab applies.
     let variables: [String: String]
     let buckets: [String]
     /// The Applications that use S3, but do not show an endpoint and a bucket.
     let unclearBuckets: [String]
 
-    /// Renders a copy of a repository without a network, again whenever that names a further clone beside it.
+    /// Renders a copy of a repository without a network, and repeats that whenever the result needs another clone beside it.
     static func of(_ tree: WorkingTree, tools: String) async throws -> ApplicationsReading {
         let remotes = try JSONEncoder().encode(remotes(around: tree.folder))
         let name = URL(filePath: tree.folder).lastPathComponent
@@ -82,7 +82,7 @@ struct ApplicationsReading: Decodable {
         }
     }
 
-    /// The URLs of a repository and of those beside it, by their relative folders, and without logins for HTTP.
+    /// The remote URLs of a repository and of its sibling repositories, by relative folder, with HTTP credentials removed.
     private static func remotes(around top: String) -> [String: [String]] {
         let files = FileManager.default
         let beside = ((try? files.contentsOfDirectory(atPath: "\(top)/..")) ?? []).map { "../\($0)" }

@@ -1,13 +1,13 @@
 import Runbooks
 import StrictYAML
 
-/// The disasters of a cluster that destroy no data, each with the user's section for it if he has one.
+/// Drafts the cluster drills that destroy no data, each with the user's runbook section for it if there is one.
 ///
-/// A healthy lab does not show what such a section is for, so its title must.
+/// Following such a section in a healthy lab does not show what it is for, so sections are chosen by their titles.
 struct ClusterDrills {
     private(set) var drills: [DraftedDrill] = []
     private(set) var notes: [String] = []
-    /// The headings that are followed in a row, by the first of them.
+    /// The headings that a drill follows one after the other, keyed by the first heading.
     private var sequences: [String: [String]] = [:]
     /// The drills that the manifest has already.
     private let existing: [String]
@@ -79,7 +79,7 @@ struct ClusterDrills {
         }
     }
 
-    /// The first section with such a title that no drill has taken.
+    /// Removes and returns the first unused section whose title matches the pattern.
     private mutating func take(titled pattern: some RegexComponent) -> Runbook.Procedure? {
         open.firstIndex { $0.title.lowercased().contains(pattern) }.map { open.remove(at: $0) }
     }

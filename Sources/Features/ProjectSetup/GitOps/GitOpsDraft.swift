@@ -4,7 +4,6 @@ import StrictYAML
 
 /// The texts that `drillctl init` writes and prints for a repository of Argo CD Applications.
 struct GitOpsDraft {
-    /// The profile's folder.
     let folder: String
     let reading: ApplicationsReading
     var base = BuiltInBase.oneNode

@@ -11,7 +11,7 @@ extension NewProject {
             guard [".yaml", ".yml", ".json"].contains(where: path.hasSuffix), !path.hasPrefix("drills/"),
                 !tree.isLink(path), let data = FileManager.default.contents(atPath: "\(tree.folder)/\(path)")
             else { return false }
-            // Without its zeros, UTF-16 has the same words.
+            // Remove the zero bytes, so that ASCII words are found in UTF-16 files too.
             let bytes = data.contains(0) ? data.filter { $0 != 0 } : data
             func has(_ word: String) -> Bool { bytes.range(of: Data(word.utf8)) != nil }
             return has("repoURL") && (has("argoproj.io") || (!path.hasSuffix(".json") && has("repoURL:")))
@@ -39,7 +39,7 @@ extension NewProject {
                     ? "add a file with the root Application that you apply in production, and run this again"
                     : "correct that, and run this again")
         }
-        // A page with the default name is the runbook at once, so `validate` asks about each of its sections.
+        // A page with the default name counts as the runbook, so its sections need waivers or `validate` complains.
         let (found, skipped) = try runbooks(
             named: nil, among: tree.paths.filter { $0 == RunbookSettings().path })
         let draft = GitOpsDraft(folder: folder, reading: reading, base: base, runbook: found.first?.path)
@@ -52,7 +52,7 @@ extension NewProject {
             ("parity.yml", try String(contentsOfFile: parity, encoding: .utf8)), ("tools.lock", tools.lock),
             (".gitignore", "/\(GitOps.imagesFolder)/\n"),
         ]
-        // Here no file is a play, and the clones' files are part of the lab from the start.
+        // This repository has no plays, so the class is `gitops`, and the rules also cover the files of the clones.
         let runbook = draft.runbook ?? "\(folder)/RECOVERY.md"
         let rules = GateDraft.rules(for: tree.paths + [SeededClone.place(of: "any")], runbook: runbook)
             .replacing("classes: [ansible]", with: "classes: [gitops]")

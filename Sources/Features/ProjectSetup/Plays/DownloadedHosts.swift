@@ -1,26 +1,26 @@
 import DrillManifest
 import LabInfrastructure
 
-/// The hosts outside from which tasks download.
+/// The external hosts from which tasks download.
 struct DownloadedHosts {
     /// The sets and hosts that are known to be public.
     let wellKnown: [String]
-    /// The others, sorted; any of them may be production's.
+    /// The other hosts, sorted; any of them may be production's.
     let others: [String]
 
-    /// Public hosts that are in no set, each with those that it sends downloads on to.
+    /// Public hosts that are in no `HostSet`, each with the hosts to which it redirects downloads.
     private static let publicHosts = [
         "pypi.org": ["files.pythonhosted.org"], "files.pythonhosted.org": [], "download.docker.com": [],
         "get.docker.com": ["download.docker.com"], "lscr.io": ["ghcr.io"],
     ]
-    /// Modules that take what they need from a host which no argument names.
+    /// Modules that download from a host which is not named in their arguments.
     private static let implied = ["pip": ["pypi.org"]]
-    /// The arguments that name an image.
+    /// For each module, the argument that names a container image.
     private static let images = [
         "docker_container": "image", "docker_image": "name", "podman_container": "image",
         "docker_image_pull": "name", "podman_image": "name",
     ]
-    /// Modules whose text is no place to download from.
+    /// Modules that only write or print text, so that a URL in their arguments is not a download.
     private static let writing: Set = [
         "copy", "lineinfile", "blockinfile", "replace", "debug", "fail", "assert",
     ]
@@ -34,7 +34,7 @@ struct DownloadedHosts {
         }
         let hosts = Set(named + named.flatMap { Self.publicHosts[$0] ?? [] })
         var sets = Set(hosts.compactMap(HostSet.init(having:)))
-        // A package from another repository may need any of Debian's.
+        // A package from another apt repository may depend on any Debian package.
         if all.contains(where: { $0.runs && $0.addsPackageSource }) || hosts.contains("get.docker.com") {
             sets.insert(.apt)
         }
@@ -63,7 +63,7 @@ struct DownloadedHosts {
         return named + registries + ofImages + (implied[task.shortModule] ?? [])
     }
 
-    /// The host that an image comes from; nil if only a run can tell.
+    /// The registry host of an image; nil if the image is local, or if a variable hides the host.
     private static func registry(of image: String) -> String? {
         let first = image.prefix { !"/:".contains($0) }
         guard first != "localhost", !first.contains(where: "{$".contains) else { return nil }

@@ -7,7 +7,7 @@ enum MissingPackages {
     /// Debian's own packages for the same job.
     static let standIns = ["mysql-server": "mariadb-server", "mysql-client": "mariadb-client"]
 
-    /// Those of some names that this host's apt does not know; none unless it has the index of the same release.
+    /// The names that this host's apt does not know; empty unless the host has the package index of the same Debian release.
     static func among(_ names: [String], in release: String) async -> [String] {
         guard !names.isEmpty,
             HostFiles.text("/etc/os-release")?.contains("VERSION_CODENAME=\(release)") == true,
@@ -23,7 +23,7 @@ enum MissingPackages {
         return known.contains("hello") ? names.filter { !known.contains($0) } : []
     }
 
-    /// What offers empty packages with these names, which install their stand-ins.
+    /// A script that offers apt empty packages with these names, each of which depends on its stand-in.
     static func preparation(for names: [String]) -> String {
         """
         # Debian has MariaDB in the place of MySQL. These packages have MySQL's names, and install MariaDB.
@@ -46,7 +46,7 @@ enum MissingPackages {
         """
     }
 
-    /// Their entry in `parity.yml`.
+    /// The entry in `parity.yml` that declares MariaDB as the stand-in for MySQL.
     static let parity = """
           - component: MySQL
             prod: MySQL
@@ -59,7 +59,7 @@ enum MissingPackages {
 }
 
 extension InstalledPackages {
-    /// The packages for which Debian has another one, unless a further source may have them.
+    /// The packages that Debian replaces with another one; none if the plays add a source that may have MySQL.
     var withStandIns: [String] {
         hasSourceOfMySQL ? [] : names.filter { MissingPackages.standIns[$0] != nil }
     }

@@ -1,20 +1,20 @@
 import LabInfrastructure
 import StrictYAML
 
-/// A task that was written for a family of Linux which no machine can be, as its package manager shows.
+/// A task for a Linux family other than Debian, recognized by its package manager, such as `dnf`.
 struct OtherFamily {
-    /// The first such task, what becomes of it on Debian, and what to do.
+    /// The message for the user: where the first such task is, what happens to it on Debian, and what to do.
     let objection: String
-    /// Whether it would run, in plays that seem to have no branch for Debian.
+    /// Whether the task would run, and the plays seem to have no branch for Debian.
     let mustFail: Bool
 
-    /// The families, by their modules and programs.
+    /// The modules and programs that show each family.
     private static let families = [
         "Fedora and RHEL": ["dnf", "dnf5", "yum", "yum_repository", "rpm_key", "redhat_subscription"],
         "SUSE": ["zypper", "zypper_repository"], "Arch Linux": ["pacman"], "Alpine": ["apk"],
     ]
 
-    /// Nil if there is none, or if the plays leave it out on Debian and have tasks for Debian in its place.
+    /// Nil if there is no such task, or if the plays skip it on Debian and have Debian tasks in its place.
     init?(in tasks: [PlayTask]) {
         let found = tasks.compactMap { task -> (task: PlayTask, manager: String, family: String)? in
             let isCommand = ["command", "shell", "raw"].contains(task.shortModule)

@@ -9,12 +9,12 @@ struct OutsideServer {
     let machine: String
     private let folders: [PlayReading.RemoteFolder]
 
-    /// - Parameter known: The names and addresses of the machines that there are.
+    /// - Parameter known: The names and addresses of the lab's machines.
     static func all(in playbooks: [PlayReading.Playbook], besides known: [String]) -> [OutsideServer] {
         let folders = playbooks.flatMap(\.servers).filter { !known.contains($0.host) }
         return folders.map(\.host).distinct.reduce(into: []) { found, host in
             let label = String(host.lowercased().prefix { $0 != "." })
-            // The lab's own DNS may give a machine a longer name.
+            // Skip `db.example.org` if `db` is a machine: the lab's own DNS may give it that longer name.
             guard !known.contains(label) else { return }
             let fits =
                 label.wholeMatch(of: /[a-z][a-z0-9-]{0,14}/) != nil && !found.map(\.machine).contains(label)
@@ -44,7 +44,7 @@ struct OutsideServer {
         let places = folders.filter { $0.path.hasPrefix("/") && !$0.path.hasPrefix("/.") }.map {
             "    [ -e \($0.path) ] || install -d -o \($0.user) \($0.path)"
         }
-        // duplicity takes the path of an address to begin in the user's home.
+        // Also create each folder under the user's home, because duplicity reads the path in a URL as relative to the home.
         let inHomes = folders.filter { !$0.path.fileName.contains(".") }.map {
             "    runuser -u \($0.user) -- mkdir -p ~\($0.user)/\($0.path.trimmingPrefix(/[\/~]+/)) || true"
         }

@@ -5,7 +5,7 @@ import Machines
 import StrictYAML
 
 extension PlayCheck {
-    /// Names all at once what builds would find one after the other.
+    /// Reports at once all the missing things that builds would otherwise find one at a time.
     mutating func checkNeeds(of tasks: [PlayTask], in playbooks: [PlayReading.Playbook], onVMs: Bool) {
         var failures = tasks.compactMap { TargetSystem.objection(to: $0, on: manifest.image.debian) }
         if !onVMs, let task = tasks.first(where: \.installsK3s), let lack = lackOfK3s {
@@ -42,13 +42,13 @@ extension PlayCheck {
         }
     }
 
-    /// What k3s would lack on container machines of this host, and what provides it.
+    /// What k3s would lack on this host's container machines, and how to provide it; nil if it lacks nothing.
     private var lackOfK3s: String? {
         guard manifest.version.limitsContainers else { return "cgroup controllers; set `schema: 3`" }
         if let obstacle = ResourceLimits.obstacle {
             return "cgroup controllers, and \(obstacle); \(obstacle.remedy)"
         }
-        // Without it, a pod's answer from a Service on the same node is lost.
+        // Without `br_netfilter`, a pod gets no reply from a Service on the same node.
         guard !exists("/proc/sys/net/bridge") else { return nil }
         return
             "a module of the host; run `sudo modprobe br_netfilter`, and add its name to /etc/modules for the next boot"

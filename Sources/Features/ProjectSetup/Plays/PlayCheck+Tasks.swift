@@ -5,7 +5,7 @@ import Machines
 import StrictYAML
 
 extension PlayCheck {
-    /// Compares what the plays do with what the manifest's machines can.
+    /// Compares what the plays do with what the manifest's machines can do.
     ///
     /// - Parameter areAll: Whether every task is known.
     mutating func checkTasks(of playbooks: [PlayReading.Playbook], areAll: Bool, onVMs: Bool) throws {

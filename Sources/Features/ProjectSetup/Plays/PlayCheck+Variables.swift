@@ -6,7 +6,7 @@ import Machines
 import Runbooks
 
 extension PlayCheck {
-    /// One note for each variable without a value, but only one for all that an example file has.
+    /// One note for each variable without a value; the variables that an example file defines share one note.
     func notes(on missing: [PlayReading.MissingVariable]) -> [String] {
         let examples = (manifest.files.tree?.paths ?? []).filter {
             $0.fileName.contains(/(?i)(^|[._-])(example|sample|dist|template)s?($|\.ya?ml$)/)

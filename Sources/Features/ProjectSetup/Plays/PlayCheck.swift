@@ -12,7 +12,7 @@ package struct PlayCheck {
     package internal(set) var problems: [String] = []
     /// The parts of the plays that could not be read, so that nothing is known about them.
     package internal(set) var unread: [String] = []
-    /// What may be meant as it is.
+    /// Findings that may be intended, and so are not problems.
     package internal(set) var notes: [String] = []
     /// The units that the plays leave running, without `.service`.
     var startedUnits: [String] = []
@@ -24,7 +24,7 @@ package struct PlayCheck {
         AnsibleFiles(folder: manifest.files.folder, paths: manifest.files.tree?.paths ?? [])
     }
 
-    /// Checks them, with what is in the cache of the manifest's Ansible, and else with the host's.
+    /// Runs the check with the manifest's Ansible if that is in the cache, and otherwise with the host's Ansible.
     package init(of profile: ManifestProfile, cache: Cache) async throws {
         manifest = profile.manifest
         let ansible = try profile.ansible(from: cache)
@@ -114,7 +114,7 @@ package struct PlayCheck {
         } else if let failure {
             unread.append("\(path): \(failure)")
         }
-        // Of a broken playbook, the obstacle is named already.
+        // If the syntax check has failed, its error already names the obstacle.
         for obstacle in playbooks.flatMap(\.obstacles) where !noteIfIgnored(obstacle) && refusal == nil {
             note(obstacle)
         }
@@ -126,7 +126,7 @@ package struct PlayCheck {
         return playbooks
     }
 
-    /// The module or role that an error of Ansible misses, if it may be among what is not installed yet.
+    /// The module, role or playbook that Ansible reports as missing; nil unless the first run may still install it.
     private func awaited(in error: String) -> String? {
         if lacks.packages || lacks.requirements,
             let module = error.firstMatch(of: /resolve module\/action '(.*?)'/)
@@ -137,7 +137,7 @@ package struct PlayCheck {
         return lacks.requirements ? (part?.1 ?? part?.2).map { "the \($0)" } : nil
     }
 
-    /// Names a file that is there on this host, but in no sandbox; returns whether that is the obstacle.
+    /// Reports an obstacle that is a file which git ignores, so that no sandbox has it; returns false for any other.
     private mutating func noteIfIgnored(_ obstacle: PlayReading.Obstacle) -> Bool {
         guard let tree = manifest.files.tree, obstacle.kind != .role || !lacks.requirements else {
             return false
@@ -196,7 +196,7 @@ package struct PlayCheck {
         }
     }
 
-    /// Names a `parity.yml` that expects another Debian than the machines have, so that every case would be unproven.
+    /// Reports a `parity.yml` that expects another Debian release than the machines have: every case would be unproven.
     private mutating func checkRelease() {
         let file = "\(manifest.folder)/parity.yml"
         let release = manifest.image.debian
@@ -207,7 +207,7 @@ package struct PlayCheck {
         }
     }
 
-    /// Names steps without a playbook, and links and variables that no sandbox gets.
+    /// Reports steps without a playbook, and links and variable files that no sandbox gets.
     private mutating func checkFiles() throws {
         for step in manifest.provision {
             guard let list = try? step.anyMapping()["ansible"]?.anyMapping()["playbook"],
@@ -225,7 +225,7 @@ package struct PlayCheck {
                     : "\(link) is a link to something that is missing or that git ignores, so it is broken in a sandbox"
             )
         }
-        // The variables of an inventory that git ignores are in its copy.
+        // The inventory's copy includes its variable files even if git ignores them, so do not report those.
         let copied =
             manifest.production.inventory.map { InventorySource($0, in: tree.folder).files(in: tree) } ?? []
         let variables = try tree.ignored(matching: ["*group_vars/*", "*host_vars/*"]).filter { path in
@@ -238,7 +238,7 @@ package struct PlayCheck {
         }
     }
 
-    /// What only shows once Ansible has read an inventory: an address that a program prints, a host without a machine.
+    /// Problems that show only in Ansible's output for an inventory: a production address, or a host without a machine.
     private static func problems(of path: String, in yaml: String, _ profile: ManifestProfile) throws
         -> [String]
     {

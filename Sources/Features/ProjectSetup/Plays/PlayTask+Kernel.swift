@@ -1,7 +1,7 @@
 import LabInfrastructure
 
 extension PlayTask {
-    /// What it does that only a kernel of the machine's own can do, such as "load the module overlay".
+    /// What the task does that needs the machine's own kernel, such as "set vm.swappiness"; nil if a container can run it.
     var kernelWork: String? {
         guard runs else { return nil }
         switch shortModule {
@@ -71,7 +71,7 @@ extension PlayTask {
         }
     }
 
-    /// A container has its own network, names and IPC; `net.bridge` comes with a module.
+    /// Whether a sysctl needs a VM's own kernel; a container has its own network (except `net.bridge`), names and IPC.
     private static func isKernelSetting(_ name: String) -> Bool {
         name.contains(/^(vm\.|fs\.(?!mqueue)|net\.bridge\.|kernel\.(?!shm|msg|sem|hostname|domainname))/)
     }

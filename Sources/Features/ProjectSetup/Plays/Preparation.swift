@@ -1,11 +1,11 @@
 import Basics
 import LabInfrastructure
 
-/// What makes a Debian machine fit for plays that were written for another system; it runs before them.
+/// A script that runs before the plays, and adapts a Debian machine to plays that were written for another system.
 struct Preparation {
-    /// The tasks that it replaces, as `ansible.leaveOut` names them.
+    /// The tasks that the script replaces, as `ansible.leaveOut` names them.
     private(set) var replaced: [String] = []
-    /// The packages that it gives stand-ins.
+    /// The packages for which the script provides stand-ins.
     let missingPackages: [String]
     private var parts: [String] = []
 

@@ -4,22 +4,22 @@ import StrictYAML
 
 /// The operating system that plays were written for, and the Debian that stands in for it.
 struct TargetSystem {
-    /// A system that is made from Debian.
+    /// A distribution that is derived from Debian, such as Ubuntu.
     struct Derivative {
         let name: String
         /// Its default user.
         fileprivate let user: String
-        /// Texts in a task that make sense only there.
+        /// Texts in a task that make sense only on this distribution.
         fileprivate let signs: [String]
         /// Packages that it has, and Debian does not.
         fileprivate var packages: [String] = []
-        /// What a server with it has, and one with Debian does not.
+        /// The packages that this distribution installs by default, and Debian does not.
         let stock: [String]
     }
 
     /// Nil for Debian itself.
     private(set) var derivative: Derivative?
-    /// What shows the derivative: a task's place, or a user.
+    /// Where the derivative was recognized: the place of a task, or a user name.
     private(set) var sign = ""
     private(set) var release = "bookworm"
 
@@ -35,7 +35,7 @@ struct TargetSystem {
     ]
 
     init(of tasks: [PlayTask] = [], users: [String] = []) {
-        // What a play removes need not have been there.
+        // Ignore tasks that remove something: they do not show that production ever had it.
         let tasks = tasks.filter { $0["state"] != ["absent"] }
         let texts = tasks.flatMap { task in
             task.arguments.values.joined().map { (place: task.place, text: $0 + " ") }
@@ -53,7 +53,7 @@ struct TargetSystem {
             derivative = first.0
             sign = first.1
         }
-        // Ubuntu 24.04, noble, was made from what became trixie. A list of releases asks for none of them.
+        // Ubuntu 24.04 (noble) is based on trixie. A text that also names an older release does not ask for trixie.
         let newer = /\b(trixie|noble)\b|major_version[^=<]*[>=]= *['"]?13\b/
         let older = /bookworm|jammy/
         if texts.contains(where: { $0.text.contains(newer) && !$0.text.contains(older) }) {
@@ -63,7 +63,7 @@ struct TargetSystem {
 
     /// Why a task cannot work on a release of Debian, if it adds a source of packages that only Ubuntu can use.
     static func objection(to task: PlayTask, on release: String) -> String? {
-        // A text with a part that only a run can tell is not filled in at all, so it may still name the fact.
+        // A text with a value that is known only at run time is not rendered, so it may still name the release's fact.
         let hasOwnRelease = task.text.has(anyOf: [release, "distribution_release", "codename", "lsb_release"])
         let isForUbuntu = task.text.contains("ppa:") || task.text.contains("/ubuntu ") && hasOwnRelease
         guard task.addsPackageSource, isForUbuntu else { return nil }

@@ -4,15 +4,15 @@ import LabInfrastructure
 struct AnsibleChoice {
     /// The version of ansible-core; nil for the host's.
     private(set) var version: String?
-    /// Why that one.
+    /// Why this version was chosen.
     private(set) var reason = "the host's"
     /// What else pip installs.
     private(set) var pip: [String] = []
 
-    /// The newest release for each minor version of Python 3, with the package `ansible` that goes with it.
+    /// For each minor version of Python 3, the newest ansible-core and the matching version of the package `ansible`.
     ///
-    /// It is a table because `init` contacts no host. It ends at Debian 12's Python, since all hosts of a project
-    /// must be able to install what its manifest names.
+    /// This is a fixed table because `init` contacts no host. It ends at Debian 12's Python, because all hosts of a project
+    /// must be able to install the version that its manifest names.
     private static let newest = [
         (python: 9, core: "2.15.13", package: 8), (python: 10, core: "2.17.14", package: 10),
         (python: 11, core: "2.19.15", package: 12),

@@ -3,10 +3,10 @@ import Foundation
 import LabInfrastructure
 import Runbooks
 
-/// What `drillctl init` takes a repository's lab to be, and what else it could have taken.
+/// The Ansible setup that `drillctl init` finds in a repository: inventory, playbooks and target system, with alternatives.
 struct AnsibleLayout {
     let inventory: InventoryCopy
-    /// Whether that is only a sample, which nobody has confirmed.
+    /// Whether the inventory is only a sample, which the user has not confirmed.
     let isSample: Bool
     let project: RepositoryContents.Project
     /// The pages that may be its runbook, the likeliest first.
@@ -16,16 +16,16 @@ struct AnsibleLayout {
     private(set) var playbooks: PlaybookChoice
     /// The tasks of the chosen playbooks.
     private(set) var tasks: [PlayTask] = []
-    /// The container images in their files.
+    /// The container images that the files of the chosen playbooks name.
     private(set) var images: [String] = []
-    /// The variables that they need, and that only Ansible Vault has.
+    /// The variables that the playbooks need, and whose values are only in Ansible Vault.
     private(set) var secrets: [String] = []
     private(set) var servers: [OutsideServer] = []
     private(set) var system = TargetSystem()
     private(set) var ansible = AnsibleChoice()
-    /// All who log in, the operator's default first.
+    /// The users that Ansible logs in as; the first is the operator's default.
     private(set) var users: [String] = []
-    /// The addresses beside the hosts' own that the project's files name.
+    /// Other addresses in the project's files that share a `/24` with a host.
     private(set) var neighbours: [String] = []
     /// Whether the plays install k3s, and Longhorn.
     private(set) var installs = (k3s: false, longhorn: false)
@@ -33,7 +33,7 @@ struct AnsibleLayout {
     private(set) var choices: [String] = []
     private(set) var notes: [String] = []
 
-    /// Finds what is not named.
+    /// Searches for the inventory and the playbooks, unless the user has named them.
     ///
     /// Paths are relative to the repository, and `place` is the current folder.
     init(in tree: WorkingTree, from place: String, inventory named: String?, playbooks given: [String])
@@ -76,7 +76,7 @@ struct AnsibleLayout {
         explainPlays()
     }
 
-    /// Chooses the playbooks and what follows from their tasks; returns the users as whom they log in.
+    /// Chooses the playbooks, derives the other properties from their tasks, and returns the users that they log in as.
     private mutating func readPlays(_ given: [String], _ contents: RepositoryContents, _ tree: WorkingTree)
         async throws
         -> [String]
@@ -101,7 +101,7 @@ struct AnsibleLayout {
         notes += AnsibleFiles(of: tree).mistakes(in: chosen.flatMap(\.files))
         tasks = chosen.flatMap(\.tasks)
         images = chosen.flatMap(\.images)
-        // A runbook's own playbooks get the stand-ins too.
+        // The backup and restore playbooks that a runbook may run need stand-ins for their secrets too.
         let later = reading.playbooks.filter {
             RunbookChoice.isAboutRecovery($0.path) || $0.path.has("backup")
         }
@@ -119,7 +119,7 @@ struct AnsibleLayout {
         ansible = AnsibleChoice(for: likely.flatMap(\.tasks), needs: needs, python: reading.python[1])
         choices += collections.map { "collection: \($0.name) (galaxy.yml; the plays get the working tree)" }
 
-        // A role says by its name what it installs, also one that is not downloaded yet.
+        // A role's name shows what it installs, even if the role is not downloaded yet.
         let roles =
             tasks.map(\.file.parent.parent.fileName)
             + chosen.flatMap(\.obstacles).filter(\.hidesTasks).map(\.name)
@@ -155,7 +155,7 @@ struct AnsibleLayout {
         }
     }
 
-    /// The variables that get a stand-in; since that outranks all else, none that a plain file may define.
+    /// The variables that get a stand-in; a stand-in overrides every other value, so those in an unencrypted file get none.
     private func secrets(
         among missing: [PlayReading.MissingVariable], _ contents: RepositoryContents, _ tree: WorkingTree
     )

@@ -5,13 +5,13 @@ import Runbooks
 
 /// A file or folder that may be production's inventory.
 ///
-/// The likelier one is the lesser.
+/// The likeliest candidate sorts first.
 struct InventoryCandidate: Comparable {
     enum Kind: Comparable {
         case written
-        /// A program, or the settings of a plugin that asks a cloud.
+        /// An inventory script, or the settings of a plugin that queries a cloud.
         case dynamic
-        /// One that is there to be copied and filled in.
+        /// An example that is meant to be copied and filled in.
         case sample
     }
 
@@ -19,7 +19,7 @@ struct InventoryCandidate: Comparable {
     let kind: Kind
     /// The `ansible.cfg` that names it.
     private(set) var namedBy: String?
-    /// How many folders up from the current one it is found.
+    /// How many levels above the current folder the search had to go to find it.
     let distance: Int
 
     /// The inventories that an `ansible.cfg` names, if they are in the repository.
@@ -51,9 +51,9 @@ struct InventoryCandidate: Comparable {
         distance = place.upwards.prefix { !(namedBy ?? path).isInside($0) }.count
     }
 
-    /// Nil unless a file has the name of an inventory, or the text of one.
+    /// Nil unless the file looks like an inventory, by its name or by its text.
     init?(_ path: String, from place: String, text read: (String) -> String) {
-        // Most files of a large repository end here, before the slow patterns.
+        // This cheap check rejects most files of a large repository before the slow patterns run.
         guard
             path.has(anyOf: ["hosts", "inventor"])
                 || read(path).has(anyOf: ["ansible_", "all:", ":children]", ":vars]"])
@@ -89,7 +89,7 @@ struct InventoryCandidate: Comparable {
     /// Whether inventories often have such a name.
     static func isUsual(_ name: String) -> Bool { name.contains(/(^|[._-])(hosts|inventory)($|[._-])/) }
 
-    /// The path, with what speaks for it and against it.
+    /// The path with remarks for the user, such as `hosts.ini (a sample; named by ansible.cfg)`.
     func label(objection: String? = nil) -> String {
         let remarks = [
             kind == .sample ? "a sample" : kind == .dynamic ? "dynamic" : nil,

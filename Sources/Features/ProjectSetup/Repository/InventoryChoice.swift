@@ -5,12 +5,12 @@ import Runbooks
 /// The inventory that `drillctl init` takes for production's, and why it took no other.
 struct InventoryChoice {
     let inventory: InventoryCopy
-    /// Whether that is only a sample, which nobody has confirmed.
+    /// Whether the inventory is only a sample, which the user has not confirmed.
     let isSample: Bool
     private(set) var choices: [String] = []
     private(set) var notes: [String] = []
 
-    /// Reads the one that is named, or else the likeliest that has hosts besides localhost.
+    /// Reads the named inventory, or else the likeliest one that has hosts besides localhost.
     init(named: String?, among contents: RepositoryContents, in tree: WorkingTree) async throws {
         let candidates = contents.inventories
         var failures: [(path: String, error: DrillError)] = []

@@ -1,26 +1,26 @@
 import Basics
 import LabInfrastructure
 
-/// The playbooks that build the lab, told from what they do and then from their names.
+/// The playbooks that build the lab, chosen first by what they do and then by their names.
 struct PlaybookChoice {
-    /// In their order; empty if that cannot be told.
+    /// The playbooks in the order in which they run; empty if no choice could be made.
     private(set) var chosen: [String] = []
-    /// Why these.
+    /// Why these playbooks were chosen.
     private(set) var reason = ""
-    /// The others that can be run by themselves, the likeliest first, each with what speaks against it.
+    /// The other playbooks that can run by themselves, the likeliest first, each with the reason against it if there is one.
     private(set) var others: [String] = []
 
-    /// The choice of somebody who knows.
+    /// Takes the playbooks that the user has named with `--playbook`.
     init(named: [String]) {
         chosen = named
         reason = "--playbook"
     }
 
-    /// No choice, among playbooks whose tasks are not known.
+    /// Chooses nothing, and only lists playbooks whose tasks have not been read.
     init(unread: [String]) { others = unread }
 
     init(among playbooks: [PlayReading.Playbook]) {
-        // What a playbook imports is a part of it, unless that playbook also makes the servers.
+        // An imported playbook is no candidate of its own, unless the playbook that imports it creates the servers.
         let imported = Set(playbooks.filter { !Self.makesServers($0) }.flatMap(\.imports))
         let whole = playbooks.filter { !imported.contains($0.path) }
         let candidates = whole.filter { Self.objection(to: $0) == nil }.map(\.path)
@@ -49,7 +49,7 @@ struct PlaybookChoice {
 
     /// The numbered playbooks of one folder, in their order.
     ///
-    /// One of them may well run on localhost alone.
+    /// Unlike other candidates, one of them may run only on localhost.
     private static func numberedRow(among playbooks: [PlayReading.Playbook]) -> [String] {
         let steps = playbooks.filter { !makesServers($0) && !isChore($0.path) }.compactMap { playbook in
             number(of: playbook.path).map { (number: $0, path: playbook.path) }
@@ -59,7 +59,7 @@ struct PlaybookChoice {
 
     private static func objection(to playbook: PlayReading.Playbook) -> String? {
         if makesServers(playbook) { return "seems to create the servers" }
-        // Nothing is known about one that cannot be read, so only its name can speak against it.
+        // Nothing is known about an unreadable playbook, so it stays a candidate only with a name like `site.yml`.
         let isBroken = playbook.plays.isEmpty && playbook.obstacles.contains { $0.kind == .broken }
         if isBroken { return mainRank(playbook.path) == nil ? "cannot be read" : nil }
         if !playbook.plays.contains(where: \.hasHosts) { return "matches no host" }
@@ -67,7 +67,7 @@ struct PlaybookChoice {
         return isChore(playbook.path) ? "seems to be maintenance" : nil
     }
 
-    /// Whether it calls a cloud, or does something on localhost before it hands over to the playbook for the hosts.
+    /// Whether a playbook seems to create servers: it uses a cloud module, or works on localhost before an import.
     private static func makesServers(_ playbook: PlayReading.Playbook) -> Bool {
         let cloud =
             /^(ec2(_instance)?|digital_ocean(_droplet)?|droplet|hcloud_server|server|os_server|linode(_v4)?|gce|gcp_compute_instance|azure_rm_virtualmachine|proxmox(_kvm)?|vmware_guest|terraform)$/

@@ -3,7 +3,7 @@ import Foundation
 import Runbooks
 import StrictYAML
 
-/// What a repository holds, seen from one of its folders, as far as names and texts tell; nothing in it is run.
+/// The inventories, playbooks and runbooks in a repository, found by file names and contents; nothing in it is run.
 struct RepositoryContents {
     /// The files that belong together with one inventory.
     ///
@@ -15,7 +15,7 @@ struct RepositoryContents {
         let requirements: [String]
     }
 
-    /// The likeliest first, whether git ignores them or not.
+    /// The possible inventories, the likeliest first, including those that git ignores.
     private(set) var inventories: [InventoryCandidate] = []
 
     let configurations: [String]
@@ -25,7 +25,7 @@ struct RepositoryContents {
     private let paths: [String]
     private var playbooks: [String] = []
 
-    /// Folders whose files belong to something else than the lab itself.
+    /// Folders that are not searched, because their files belong to a role, a test or the like, and not to the lab itself.
     private static let aside: Set<Substring> = [
         "roles", "molecule", "tests", "test", "ansible_collections", "node_modules", "site-packages",
         "drills", "group_vars", "host_vars", "templates", "files",
@@ -64,7 +64,7 @@ struct RepositoryContents {
         inventories = sorted.map(\.path).distinct.compactMap { path in sorted.first { $0.path == path } }
     }
 
-    /// The project of an inventory: the nearest folder around it, or around the `ansible.cfg` that names it, with playbooks.
+    /// The project of an inventory: the nearest folder with playbooks, upwards from the inventory or from its `ansible.cfg`.
     func project(of inventory: String) -> Project {
         let namedBy = inventories.first { $0.path == inventory }?.namedBy
         // Several projects can share an inventory that lies above them or beside them.
@@ -101,7 +101,7 @@ struct RepositoryContents {
         paths.filter { InventoryCandidate.isUsual($0.fileName) && !playbooks.contains($0) }
     }
 
-    /// The files in a folder, then those in the folders around it and in their usual subfolders.
+    /// The files inside a folder, then those directly in its parent folders or in their usual subfolders, such as `docs`.
     private func nearest(_ files: [String], to folder: String) -> [String] {
         let above = folder.upwards.dropFirst().flatMap { around in
             files.filter { file in
@@ -129,7 +129,7 @@ struct RepositoryContents {
     private static func isPlaybook(_ text: String) -> Bool {
         guard text.has(anyOf: ["hosts:", "import_playbook:", "\"hosts\""]) else { return false }
         if text.hasPrefix("[") { return text.has(anyOf: ["\"tasks\"", "\"roles\""]) }
-        // A playbook is a list. One with a title or a tab is broken, but is still to be named.
+        // A playbook is a YAML list. One with a stray title line or a tab is broken, but counts, so that it is reported.
         let lines = text.split(whereSeparator: \.isNewline)
         return !lines.contains { $0.first?.isLetter == true && $0.contains(":") }
             && lines.contains {

@@ -6,15 +6,15 @@ import StrictYAML
 /// A Markdown file as a runbook: the procedure for its first drill, and the others.
 struct RunbookChoice {
     let path: String
-    /// What needs a row in the map; the first is the one to drill.
+    /// The procedures that need a row in the map; the first is the one to drill.
     let procedures: [Runbook.Procedure]
-    /// Whether the first one's title says that it is about recovery.
+    /// Whether the title of the first procedure says that it is about recovery.
     let isTitledSo: Bool
-    /// The heading that the text puts before every restore, by the titles of those restores.
+    /// By procedure title: the heading to follow first, if the page has one like "Before every restore".
     private(set) var prefaces: [String: String] = [:]
-    /// The entries of `runbook.steps` that run the commands of a restore which has no block.
+    /// The entries of `runbook.steps` for restore sections whose commands are in the text instead of a code block.
     let stepRules: [String]
-    /// A first section that runs the plays, without saying that each restore needs it.
+    /// The title of an opening section that runs the plays; the restores may need it first, but the page does not say so.
     private var opening: String?
 
     private static let recovery = [
@@ -83,7 +83,7 @@ struct RunbookChoice {
         return try Runbook(contentsOf: file, settings: settings)
     }
 
-    /// What `init` says of it.
+    /// The lines that `init` prints about this choice.
     var explanation: [String] {
         let first = procedures[0]
         let headings = [prefaces[first.title]].compactMap(\.self) + first.sections.map(\.title)

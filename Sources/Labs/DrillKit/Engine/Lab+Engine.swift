@@ -14,7 +14,7 @@ extension Lab: SystemUnderTest {
         return stores
     }
 
-    /// The operator's home, with his part of the lab's secrets.
+    /// The operator's home, with the operator's part of the lab's secrets.
     public func operatorRoot(isDrilled: Bool) throws -> OperatorRoot {
         try OperatorDesk(in: sandbox, isDrilled: isDrilled).root
     }
@@ -95,7 +95,7 @@ struct LabFault: FaultInjector {
     }
 
     func prepare() async throws {
-        // Before the preparation, which may break the archive on purpose.
+        // Check the backups first, because the preparation may break the archive on purpose.
         try await lab.backupsKeepUp(of: Set(fault.concessions(in: lab).keys))
         try await fault.prepare(lab)
     }

@@ -31,7 +31,7 @@ public struct ExperimentCase: Sendable, CustomStringConvertible {
 extension Duration {
     /// Long enough for each store to acknowledge a write, and for the slowest (``Lab/storePlans``) to acknowledge two.
     static let shortHistory = Duration.seconds(20)
-    /// How far a clock without a battery is behind after a long time off, as far as systemd lets it.
+    /// How far a clock without a battery falls behind after a long time off; systemd may set it forward at boot.
     static let year = Duration.seconds(365 * 24 * 3600)
 }
 

@@ -4,7 +4,7 @@ import Foundation
 public struct LossReport: Sendable {
     /// Words that one of its steps must print.
     public let words: String
-    /// Whether more writes may be lost than RECOVERY_MAP.md allows, because something else had been broken unnoticed.
+    /// Whether more writes may be lost than RECOVERY_MAP.md allows, because a backup was already broken before the fault.
     public let isBeyondTheMap: Bool
 
     /// The time of the last surviving commit, as the section's steps report it; nil if none does.

@@ -8,8 +8,7 @@ extension Experiment {
             "anything is not rebuilt, an acknowledged write is gone that the newest off-site copy has, or a step fails",
         stepDeadline: .seconds(1200),
         cases: [
-            // Longer than the off-site copies may ever be behind (`Offsite.concessions()`), so that a greater loss would
-            // show.
+            // `history` is longer than the off-site copies may lag (`Offsite.concessions()`), so a greater loss would show.
             ExperimentCase(
                 name: "all three machines lost with their disks", fault: TotalLoss(), history: .seconds(200),
                 isKeptOffsite: true)

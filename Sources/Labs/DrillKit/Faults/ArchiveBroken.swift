@@ -11,14 +11,14 @@ import Synchronization
 final class ArchiveBroken: CompoundFault {
     let fault: any Fault
     let condition = "with an archive that was broken before"
-    /// For how many seconds the archive was broken, by sandbox: those that run at the same time share this fault.
+    /// For how many seconds the archive was broken, by sandbox id, since parallel sandboxes share this object.
     private let broken = Mutex<[String: Double]>([:])
     private static let segments = 3
 
     /// Breaks the archive some time before a fault.
     init(before fault: any Fault) { self.fault = fault }
 
-    /// The fault's own vantage, and the disk of the archive.
+    /// Where the inner fault is confirmed from, plus the disk of the archive.
     var vantage: String { fault.vantage + ", and the archive's own disk" }
 
     /// The loss that the archive normally allows, plus the time for which it was broken.

@@ -4,9 +4,8 @@ import Ledger
 ///
 /// Whatever a conforming type does not define is taken from ``fault``.
 protocol CompoundFault: Fault {
-    /// The fault that strikes.
     var fault: any Fault { get }
-    /// What is wrong already, in words that follow the fault's kind.
+    /// What is already broken, as words to append to the fault's kind, such as "with an archive that was broken before".
     var condition: String { get }
 
     /// Brings about ``condition``, and lets the clients write under it for a while.

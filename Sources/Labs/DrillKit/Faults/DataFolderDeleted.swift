@@ -22,7 +22,7 @@ struct DataFolderDeleted: Fault {
     /// Makes the app take a new lease, so that Vault knows a database role that no backup has.
     func prepare(_ lab: Lab) async throws {
         try await AppLeases(vault: lab.vault, database: lab.database).renew(within: .seconds(240))
-        // That may take minutes on a busy host, and the archive may have fallen behind meanwhile.
+        // Renewing may take minutes on a busy host, and the archive may have fallen behind meanwhile.
         try await lab.backupsKeepUp(of: Set(concessions(in: lab).keys))
     }
 

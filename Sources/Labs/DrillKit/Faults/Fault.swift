@@ -4,20 +4,20 @@ public import Ledger
 ///
 /// Nothing undoes it: the section recovers from it, and the sandbox is thrown away with whatever is left of it.
 ///
-/// An injector's exit status confirms nothing: ``confirm(in:)`` looks from another vantage than
-/// ``inject(into:)`` used. Adding a fault is one file here and one case in `Experiments/`.
+/// The exit status of an injection confirms nothing: ``confirm(in:)`` checks from another place than ``inject(into:)`` acts
+/// in. To add a fault, add one file here and one case in `Experiments/`.
 public protocol Fault: Sendable {
     /// What goes wrong, in a word or two, as verdicts record it.
     var kind: String { get }
     /// What it hits: a machine, or several.
     var target: String { get }
 
-    /// From where it is confirmed, which is not where it is injected.
+    /// The place from which the fault is confirmed, which differs from where it is injected.
     var vantage: String { get }
 
-    /// How many seconds of acknowledged writes each store may lose to it.
+    /// How many seconds of acknowledged writes each store may lose because of the fault.
     ///
-    /// Most faults concede nothing. The others destroy the only copy of a store, so that only its backups are left.
+    /// Most faults allow no loss. The others destroy the only copy of a store, so that only its backups are left.
     func concessions(in lab: Lab) -> [StoreKind: Double]
 
     /// The stores that keep working without the broken part; each must take a write before a human touches a machine.
@@ -42,15 +42,15 @@ public protocol Fault: Sendable {
 }
 
 extension Fault {
-    /// Nothing may be lost.
+    /// By default, no store may lose a write.
     public func concessions(in lab: Lab) -> [StoreKind: Double] { [:] }
 
-    /// Nothing is promised.
+    /// By default, no store has to keep working without the broken part.
     public var survivors: Set<StoreKind> { [] }
 
-    /// Nothing is promised.
+    /// By default, no store has to keep working without help.
     public var bystanders: Set<StoreKind> { [] }
 
-    /// Nothing is needed.
+    /// By default, a fault needs no preparation.
     public func prepare(_ lab: Lab) async throws {}
 }

@@ -15,7 +15,7 @@ struct NodeDeclaredDead: Fault {
 
     var survivors: Set<StoreKind> { Lab.stores(without: target) }
 
-    /// Cuts the machine's power, and has the leader of the others remove it from Vault's cluster once there is one.
+    /// Cuts the machine's power, waits until the other nodes have a leader, and has it remove the machine from Vault.
     func inject(into lab: Lab) async throws {
         try await lab.sandbox.machine(target).cutPower()
         let vault = lab.vault

@@ -10,7 +10,7 @@ struct NodeKill: Fault {
 
     /// Cuts the power of a machine.
     ///
-    /// With `clockLag`, its clock is that far behind when it comes back, as far as systemd lets it.
+    /// With `clockLag`, the machine's clock is that far behind when it comes back, unless systemd sets it forward.
     init(_ machine: String, clockLag: Duration? = nil) {
         target = machine
         kind = clockLag == nil ? "node killed" : "node killed, clock stale"

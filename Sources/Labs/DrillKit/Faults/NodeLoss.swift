@@ -12,7 +12,7 @@ struct NodeLoss: Fault {
 
     var survivors: Set<StoreKind> { Lab.stores(without: target) }
 
-    /// What the backups may lack, if the machine held the only copy of something.
+    /// The writes that the backups may lack, if the machine held the only copy of a store.
     func concessions(in lab: Lab) -> [StoreKind: Double] { lab.concessions(losing: target) }
 
     /// Ends the machine and removes its disk.

@@ -5,7 +5,7 @@ import Machines
 ///
 /// The server notices when it next reads the page from the disk.
 struct PageCorrupted: Fault {
-    /// A table to which another refers, and to which no client writes.
+    /// Corrupts a table that another table refers to, and that no client writes to.
     static let ofTable = PageCorrupted(kind: "a page of a table corrupted", table: "customers")
     /// A catalog that clients do not need, but without which the database cannot be dumped.
     static let ofCatalog = PageCorrupted(kind: "a page of a catalog corrupted", table: "pg_description")

@@ -103,7 +103,7 @@ struct PowerCut: Fault {
                 throw DrillError(
                     "the power cut did not affect the disk as expected", lastSeen: "\(name): \(reading)")
             }
-            // The database's writes are those that must be torn; the others' may be torn by chance.
+            // Only the database's disk must keep a part of its unflushed writes; other disks may do so by chance.
             if name == Database.machine, let some = reading.scattered { scattered = some }
         }
         guard seed == nil || (1..<max(scattered.of, 1)).contains(scattered.kept) else {

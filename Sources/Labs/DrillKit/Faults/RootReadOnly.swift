@@ -2,7 +2,7 @@ import Machines
 
 /// The root file system of a machine is read-only, with files open for writing on it.
 struct RootReadOnly: Fault {
-    /// What made it so.
+    /// Why the file system became read-only.
     enum Cause: String, Sendable {
         /// The kernel meets an error in it and aborts its journal: from then on writes and `fsync` fail.
         ///
@@ -18,7 +18,6 @@ struct RootReadOnly: Fault {
     var kind: String { "root file system read-only, \(cause.rawValue)" }
     let target: String
     let vantage = "another machine's GlusterFS, and who writes there"
-    /// What made it so.
     private let cause: Cause
 
     init(_ cause: Cause, on machine: String) {

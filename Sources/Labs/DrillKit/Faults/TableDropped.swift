@@ -7,7 +7,7 @@ struct TableDropped: Fault {
     private let database = "erp"
     private let table: String
 
-    /// Drops a table that no client writes to, so that all their writes must survive, or `ledger`, which is their own.
+    /// Drops `invoices`, which no client writes to, so that all writes must survive; or `ledger`, the clients' own table.
     init(_ table: String = "invoices") { self.table = table }
 
     var target: String { "\(database).\(table) on \(Database.machine)" }

@@ -11,7 +11,7 @@ struct TotalLoss: Fault {
 
     var target: String { machines.joined(separator: ", ") }
 
-    /// What the newest off-site copies lack: nothing else is left.
+    /// The writes that the newest off-site copies lack, since only those copies are left.
     func concessions(in lab: Lab) -> [StoreKind: Double] { lab.offsite.concessions() }
 
     /// Ends the machines and removes their disks, all in one moment.

@@ -1,7 +1,7 @@
 public import Machines
 import Operator
 
-/// The hands of the human: what he can do at the machines themselves.
+/// The manual actions that a person can take at the machines, such as switching one on.
 public struct HumanHands: Sendable {
     private let sandbox: Sandbox
 
@@ -12,7 +12,7 @@ public struct HumanHands: Sendable {
         }
     }
 
-    /// Hands that reach a sandbox's machines.
+    /// Creates the actions for the machines of a sandbox.
     public init(sandbox: Sandbox) { self.sandbox = sandbox }
 
     @Sendable func run(_ action: ManualAction) async throws -> ManualActionReport {

@@ -1,13 +1,13 @@
 import Boundary
 import Machines
 
-/// The operator's place in a sandbox: a home with the lab's plays, his safe, the tools, the lab's authority, and
-/// nothing of the host or of the sandbox's own machinery.
+/// The operator's environment in a sandbox: a home with the lab's plays, the operator's safe, the tools and the lab's CA,
+/// but no files of the host or of the harness.
 struct OperatorDesk: Sendable {
     let root: OperatorRoot
     private let namespace: Namespace
 
-    /// Where the operator finds the certificate of the lab's authority; VAULT_CACERT points to it.
+    /// Where the operator finds the certificate of the lab's CA; VAULT_CACERT points to it.
     private static let authority = "/etc/ssl/lab-ca.pem"
 
     /// Sets up the operator's home, which the next section finds as the last one left it.
@@ -46,7 +46,7 @@ struct OperatorDesk: Sendable {
         self.root = root
     }
 
-    /// The host's argument list for any other command of the operator, an interactive `ssh pi1` for example.
+    /// The command line that the host runs to execute a command as the operator, such as an interactive `ssh pi1`.
     func command(_ command: [String]) -> [String] {
         namespace.operatorCommand(root, command)
     }

@@ -4,14 +4,14 @@ import Machines
 
 /// The operator's own part of a sandbox's safe.
 ///
-/// It holds the lab's authority, the keys and passwords that his plays give to machines, and the host keys that he
-/// knows. It has no share and no root token: those belong to other people, and no play that he runs needs them.
+/// It holds the lab's CA, the keys and passwords that the plays give to machines, and the known host keys. It has no unseal
+/// share and no root token: those belong to other people, and none of the operator's plays needs them.
 ///
-/// It is a copy, so that nothing he changes affects the safe that the harness relies on.
+/// It is a copy, so that the operator's changes cannot affect the safe that the harness relies on.
 struct OperatorSafe {
     /// Its folder on the host.
     let folder: String
-    /// Where he and his plays find it.
+    /// The path at which the operator and the plays see it.
     static let inside = "/safe"
 
     private static let contents = [
@@ -25,7 +25,7 @@ struct OperatorSafe {
         folder = "\(sandbox.folder)/operator-safe"
         let files = FileManager.default
         guard !files.fileExists(atPath: folder) else { return }
-        // Filled before the operator can see it, because from then on he could leave links in it.
+        // Fill the folder before the operator can see it, because the operator could put symbolic links into it.
         let fresh = "\(folder).new"
         try? files.removeItem(atPath: fresh)
         try HostFiles.makePrivateFolder(fresh)
@@ -35,6 +35,6 @@ struct OperatorSafe {
         try files.moveItem(atPath: fresh, toPath: folder)
     }
 
-    /// The host keys that he knows.
+    /// The host keys that the operator knows.
     var knownHosts: KnownHosts { KnownHosts(in: folder) }
 }

@@ -1,7 +1,7 @@
 import Boundary
 import Foundation
 
-/// The secrets of one sandbox, made with its checkpoint and never the operator's own.
+/// The secrets of one sandbox, which are generated with its checkpoint and are never the user's real secrets.
 ///
 /// Their files have mode 0600, in a folder of mode 0700. The simulated operator types them, the redactor must know
 /// them, and the harness uses some for its own requests to the lab.

@@ -2,7 +2,7 @@ import Boundary
 import Foundation
 import Machines
 
-/// Exchanges SSH keys: the machines get the operator's public key, and his safe gets their host keys.
+/// Exchanges SSH keys: the machines get the operator's public key, and the safe gets the machines' host keys.
 ///
 /// The operator's key is not sent over SSH, and the host keys are read from the machines' screens, so that no key is
 /// ever trusted on first use.

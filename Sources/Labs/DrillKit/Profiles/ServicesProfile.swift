@@ -23,7 +23,7 @@ public struct ServicesProfile: LabProfile {
             forwards: Self.machines.map { Forward(machine: $0.name, port: 8200) }
                 + [Forward(machine: CanaryApp.name, port: CanaryApp.port)])
         plan.names = [CanaryApp.name: CanaryApp.address]
-        // A project that was copied with a guard of its own may have no such folder.
+        // A copied project may have its own copy of the Ansible guard, and then no such folder.
         let collections = URL(filePath: folder.path).appending(path: "../../Ansible").standardized.path
         plan.collections = HostFiles.isFolder(collections) ? collections : nil
     }
@@ -39,15 +39,15 @@ public struct ServicesProfile: LabProfile {
         return inputs
     }
 
-    /// An installation has no sources, so there the version stands for the code.
+    /// The package version if the program is installed, since there are then no sources to hash; otherwise empty.
     public var provisioningSettings: String { isInstalled ? PackageVersion.number : "" }
 
     private var isInstalled: Bool { Installation.share.map { plan.folder.hasPrefix($0 + "/") } ?? false }
 
     /// Introduces the operator to the machines and runs the plays over the sandbox's inventory.
     ///
-    /// - Throws: An error if the code in `Profiles` was edited after this program was built: the lab would be kept as the
-    ///   work of the new code.
+    /// - Throws: An error if the code in `Profiles` was edited after this program was built, because the lab would then be
+    ///   cached as if the new code had built it.
     public func provision(_ sandbox: Sandbox, progress: BringUp) async throws {
         let checkout = URL(filePath: plan.folder).appending(path: "../..").standardized.path
         if let newer = BuildAge.own.newerSource(in: checkout, below: ["Sources/Labs/DrillKit/Profiles"]) {
@@ -79,7 +79,7 @@ public struct ServicesProfile: LabProfile {
         try await app.becomesHealthy(within: .seconds(180))
     }
 
-    /// Waits until Vault is whole on all machines and the app reaches the volume.
+    /// Waits until Vault is healthy on all machines and the app reaches the volume.
     ///
     /// The app reaches its database only after ``handOver(_:)``, which gives it access to Vault.
     public func verifyHealthy(_ sandbox: Sandbox, deadline: Duration) async throws {

@@ -3,7 +3,7 @@ public import Machines
 
 /// One case of profile `lab` as it runs, in terms of that lab's own faults and cases.
 ///
-/// Each method is that of `CaseRun`, which drills any profile.
+/// Each method forwards to `CaseRun`, which drills any profile.
 public actor Drill {
     /// The lab that is broken and recovered.
     public nonisolated let lab: Lab
@@ -33,7 +33,7 @@ public actor Drill {
         try await run.inject(LabFault(fault: fault, lab: lab))
     }
 
-    /// Confirms the fault from another vantage than the injector's.
+    /// Confirms the fault from another place than the one where it was injected.
     public func confirm() async throws { try await run.confirm() }
 
     /// Follows the section of the runbook to the letter.
@@ -60,7 +60,7 @@ public actor Drill {
 
     /// The case that was left to a person.
     ///
-    /// That method is not `async`, so the engine is told by the next one that is.
+    /// `leaveToAPerson(_:)` is not `async`, so the next `async` method passes the case on to the engine.
     private var leftToAPerson: ExperimentCase?
 
     private func handOver() async {

@@ -1,5 +1,5 @@
 extension SafeKeeping {
-    /// The released name of ``problems()``.
+    /// The deprecated name of ``problems()``.
     @available(*, deprecated, renamed: "problems()")
     public func troubles() throws -> [String] { try problems() }
 }

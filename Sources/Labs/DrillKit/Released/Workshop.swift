@@ -76,6 +76,6 @@ extension CurrentRun {
 }
 
 extension WayIn {
-    /// Lays out the operator's side of a sandbox of profile `lab`, and notes the way to it.
+    /// Sets up the operator's side of a sandbox of profile `lab`, and records how other processes can enter it.
     public static func leave(in sandbox: Sandbox) throws { try leave(to: Lab(sandbox)) }
 }

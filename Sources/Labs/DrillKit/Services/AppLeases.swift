@@ -12,8 +12,8 @@ struct AppLeases {
 
     private static let path = "database/creds/canary"
 
-    /// Revokes the app's leases and makes its agent take a new one, so that every backup has other roles than Vault
-    /// has leases.
+    /// Revokes the app's leases and makes its agent take a new one, so that the roles in every backup differ from the
+    /// leases.
     ///
     /// Only the numbers of roles and leases can be compared, and a restored database may be from any moment before. So
     /// there must be more leases at the end than there were roles at any time: each attempt adds one more that nobody
@@ -26,7 +26,7 @@ struct AppLeases {
         }
     }
 
-    /// Does this once, with so many leases that nobody uses; returns the time since the start of a new log segment.
+    /// Renews once and adds `unused` extra leases; returns the time since it started a new log segment.
     private func renew(adding unused: Int, within deadline: Duration) async throws -> Duration {
         let before = Set(try await roles())
         let (old, node) = try await eventually(

@@ -73,7 +73,7 @@ struct Database: Sendable {
 
     /// Ends the current log segment and returns it.
     ///
-    /// After a restore it only returns it: the server must then end segments by itself, as fast as the backups promise.
+    /// After a restore it is not ended: the server must then end segments by itself, as fast as the backups promise.
     private func endSegment() async throws -> LogSegment {
         let current = try await segment("SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
         return current.timeline > 1 ? current : try await segment("SELECT pg_walfile_name(pg_switch_wal())")
@@ -86,9 +86,9 @@ struct Database: Sendable {
         return segment
     }
 
-    /// What a repair can leave behind, a line each: the server beside this one, and settings made by `ALTER SYSTEM`.
+    /// What a repair has left behind, one line each: the folder of a second server, and settings made by `ALTER SYSTEM`.
     ///
-    /// Neither breaks anything at once, but the one fills the disk, and the other may have switched a check off.
+    /// Neither breaks anything at once, but the folder fills the disk, and a setting may have switched a check off.
     func leftovers() async throws -> [Substring] {
         let look = """
             cd /var/lib/postgresql/15

@@ -26,7 +26,7 @@ struct HealInfo: Equatable {
         }
     }
 
-    /// What is not whole; nil if there are `wanted` replicas, all connected and with nothing to heal.
+    /// What is wrong; nil if there are `wanted` replicas, all connected and with nothing to heal.
     func complaint(replicas wanted: Int) -> String? {
         let complaints = replicas.compactMap(\.complaint)
         if replicas.count == wanted, complaints.isEmpty { return nil }

@@ -21,7 +21,7 @@ extension Lab {
     func backupsKeepUp(of stores: Set<StoreKind>) async throws {
         guard !stores.isEmpty else { return }
         try await eventually("the backups are up to date", within: Offsite.timeout, every: .seconds(1)) {
-            // All of them at each look: one that was recent enough may be too old once the others have caught up.
+            // Check all backups in each round: one that was recent enough may be too old once the others have caught up.
             if stores.contains(.git) { try await Repositories(in: sandbox).requireRecentMirror() }
             if stores.contains(.postgres) { try await database.requireRecentArchive() }
             if offsite.isInUse { try offsite.requireRecentCopies() }

@@ -38,7 +38,7 @@ extension Lab {
         throw DrillError("\(name) came on again, so its disk was not lost")
     }
 
-    /// The vantage of ``noPeerReaches(_:)``.
+    /// Describes from where ``noPeerReaches(_:)`` confirms a fault.
     static let peersVantage = "ping from each peer"
 
     /// Confirms that neither peer can ping a machine; returns what they see.

@@ -5,15 +5,13 @@ public import Machines
 
 /// A restored sandbox with its services: all that a fault or a drill knows of the lab.
 public struct Lab: Sendable {
-    /// The machines behind their wall.
+    /// The isolated sandbox with the lab's machines.
     public let sandbox: Sandbox
     /// The lab's Vault.
     public let vault: Vault
-    /// The app that needs all the others.
+    /// The app, which uses all the other services.
     let app: CanaryApp
-    /// The replicated volume.
     let volume: Volume
-    /// The database.
     let database: Database
     /// The off-site box, for drills that need it.
     public let offsite: Offsite
@@ -30,7 +28,7 @@ public struct Lab: Sendable {
         self.offsite = Offsite(in: sandbox)
     }
 
-    /// Waits until everything is whole, redundancy included.
+    /// Waits until everything is whole, which means healthy and fully redundant.
     ///
     /// Every node of Vault is unsealed and votes, every replica of the volume is healed, the database and the
     /// repositories are also kept on another machine, the disks take writes, and the clocks are right. The app works
@@ -77,7 +75,7 @@ public struct Lab: Sendable {
 
     /// After how many seconds a part that was seen whole is checked again.
     ///
-    /// One look and a mirroring take about 30 on a quiet host.
+    /// One round of checks and a mirroring take about 30 s on a quiet host.
     private static let oneLook = 40.0
 
     /// The stores that the ledger's clients write to, and how often.
@@ -115,7 +113,6 @@ public struct Lab: Sendable {
         machine == Database.machine ? [.vault, .volume] : Set(StoreKind.allCases)
     }
 
-    /// The environment in which `vault` finds the lab's authority, for the operator's commands that run in the
-    /// namespace.
+    /// The environment variable that points `vault` to the lab's CA, for commands that run in the namespace.
     static let authority = ["VAULT_CACERT": "/safe/ca.pem"]
 }

@@ -28,7 +28,7 @@ public final class Offsite: Sendable {
     /// for base backups. A write that just missed one copy is therefore in the next one, at most 120 s later.
     private static let interval = 120.0
 
-    /// For each store the copy that has its writes, and by how many seconds the copy's source may be behind.
+    /// For each store: the name of the copy that has its writes, and by how many seconds that copy's source may be behind.
     ///
     /// Vault, the volume and the repositories are copied as they are at that moment; the repositories are mirrored
     /// first. Of the database, the box copies the log that pi3 has, which is behind by up to 45 s
@@ -74,7 +74,7 @@ public final class Offsite: Sendable {
         _ = try await getsCopies(since: began, within: Self.timeout)
     }
 
-    /// Checks that its newest copies are at least ten seconds younger than ``interval`` allows.
+    /// Checks that the newest copies are at most ``interval`` minus ten seconds old.
     func requireRecentCopies() throws {
         try requireCopies(since: Date(timeIntervalSinceNow: 10 - Self.interval))
     }
@@ -84,7 +84,7 @@ public final class Offsite: Sendable {
         await process.withLock { $0.take() }?.kill()
     }
 
-    /// Waits until it has a copy of everything that was begun after a moment.
+    /// Waits until the box has, for every store, a copy that was begun after `moment`.
     ///
     /// - Returns: What it has, in a line.
     func getsCopies(since moment: Date, within deadline: Duration) async throws -> String {

@@ -6,7 +6,7 @@ import Machines
 ///
 /// In the box, copies are written to it. Plugged into the operator's laptop, it can be read.
 public struct OffsiteDisk: Sendable {
-    /// Where it is while it is in the box, on the host.
+    /// The disk's folder on the host while the disk is in the box.
     let place: String
     /// The folder on the host in which disks appear that are plugged into the laptop.
     let laptop: String

@@ -30,7 +30,7 @@ struct Repositories {
 
     /// Checks that the mirror has what was committed 95 s ago; it may be up to 110 s behind.
     func requireRecentMirror() async throws {
-        // The clients commit on this host, by its clock.
+        // Use this host's clock, because the clients make their commits on this host.
         let moment = "--before=@\(Int(Date().timeIntervalSince1970) - 95)"
         let due = try await sandbox.machine(Database.machine).mustRun(
             ["runuser", "-u", "git", "--", "git", "-C", Self.own, "rev-list", "-1", moment, "main"],

@@ -9,8 +9,8 @@ struct Standing: Sendable {
     var data: StandingData
     /// The digests of the volume's files that no client writes to, as each machine reads them.
     var files: Set<String>
-    /// The settings of the volume and of the repositories, and what repairs have left of the database's:
-    /// `volume: cluster.quorum-type: auto`.
+    /// The settings of the volume and the repositories, and leftovers of database repairs, as `volume: cluster.quorum-type:
+    /// auto`.
     var settings: Set<String>
     /// What starts at each machine's boot, as `pi1: multi-user.target.wants/openbao.service`.
     var enabled: Set<String>

@@ -42,7 +42,7 @@ public struct Vault: Sendable {
         }
     }
 
-    /// The vantage of all checks of Vault: the harness asks the nodes itself, not through a machine's agent.
+    /// From where Vault is checked: the harness asks the nodes directly, not through a machine's agent.
     static let vantage = "each node's own API, /v1/sys/seal-status, asked from outside the machines"
 
     /// Waits until these nodes answer sealed; returns the survey in a line.

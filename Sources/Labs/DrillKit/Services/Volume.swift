@@ -12,7 +12,7 @@ struct Volume: Sendable {
 
     /// The folders in which each machine keeps its replica, as a shell's pattern.
     ///
-    /// That of a machine that joined again has a date in its name, and then the last one is in use.
+    /// A machine that has joined again has a further folder with a date in its name; the last folder is the one in use.
     static let bricks = "/srv/brick/shared*"
 
     /// Where the files of the replica are.
@@ -59,7 +59,7 @@ struct Volume: Sendable {
     /// The volume's files on each machine's own disk.
     func replicas() async throws -> Replicas { try await Replicas(of: sandbox) }
 
-    /// Waits until the replicas are connected, healed and equal, and each machine looks after its own and has the volume
+    /// Waits until the replicas are connected, healed and equal, and each machine runs its daemons and has the volume
     /// mounted.
     ///
     /// GlusterFS's own tool is not enough: it reports a replica as healed that was wiped behind its back. So the

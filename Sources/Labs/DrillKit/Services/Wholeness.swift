@@ -29,7 +29,7 @@ struct Wholeness: Sendable {
         await withTaskGroup(of: (String, Result<String, any Error>).self) { group in
             for (name, look) in parts where names?.contains(name) ?? true {
                 group.addTask {
-                    // With the call inside the tuple, a release build of Swift 6.3 leaves the name unwritten.
+                    // Keep the call out of the tuple: with it inside, a release build of Swift 6.3 leaves `name` unset.
                     let outcome: Result<String, any Error>
                     do { outcome = .success(try await look()) } catch { outcome = .failure(error) }
                     return (name, outcome)

@@ -2,7 +2,7 @@ import Machines
 package import Runbooks
 
 extension CheckedProfile {
-    /// The built-in profile, whose machines' disks are not read.
+    /// What the runbook check knows about the built-in profile; the programs on its machines' disks are not read.
     package static var lab: CheckedProfile {
         var profile = CheckedProfile()
         profile.bindings = Set(ProfileFolder.placeholders.keys)

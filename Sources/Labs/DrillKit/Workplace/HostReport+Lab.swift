@@ -10,7 +10,7 @@ extension HostReport {
         return await check(for: profile, in: environment)
     }
 
-    /// The same for profile `lab`.
+    /// Checks this host for profile `lab`; it opens a namespace for a moment and changes nothing.
     public static func look(cache: Cache, runs: RunFolders) async -> HostReport {
         // Outside a project, nothing needs the tools.
         let tools = (try? Checkout()).map { checkout in

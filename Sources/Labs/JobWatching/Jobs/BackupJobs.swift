@@ -12,31 +12,31 @@ import Surveys
 package struct BackupJobs {
     package struct Job {
         package let scheduled: ScheduledJob
-        /// The files that it has written, and the files of data that it has read, by their machines.
+        /// The files that the job has written, and the data files that it has read, by machine.
         package var files: [String: Set<String>] = [:], read: [String: Set<String>] = [:]
-        /// The databases in one file that were first read once it had started a service again, which may have done that.
+        /// Single-file databases that were first read after the job restarted a service, so the service may have read them.
         var perhapsRead: [String: Set<String>] = [:]
         /// The labels of the databases that it has read through their servers.
         var dumped: Set<String> = []
-        /// The claims of whose volumes Longhorn has made a backup while it ran.
+        /// The claims whose volumes Longhorn backed up while the job ran.
         var savedClaims: Set<String> = []
         /// The folders of data that it has listed, by their machines.
         var listed: [String: Set<String>] = [:]
         var writesObjects = false
         /// Where it has left a copy: machines, a bucket, or the operator's side.
         package var places: [String] = []
-        /// The earlier jobs whose files it has read, as one does that uploads a dump.
+        /// The earlier jobs whose files this job has read, as when it uploads another job's dump.
         package var sources: Set<Int> = []
 
         /// Whether it has made a base backup of PostgreSQL, which reads only a few files if it is incremental.
         var isBaseBackup: Bool { files.values.joined().contains { $0.fileName.hasPrefix("backup_label") } }
     }
 
-    /// Those that have succeeded, by their numbers: each store took a record with that number just before the job ran.
+    /// The jobs that succeeded, by number; each store took a record with the job's number just before the job ran.
     private var jobs: [Int: Job] = [:]
-    /// The errors of the others.
+    /// The errors of the jobs that failed, by number.
     private(set) var failures: [Int: NotYet] = [:]
-    /// What they have written that may be a copy, by machines.
+    /// The files that the jobs have written and that may be backups, by machine.
     private(set) var newCopies: [String: Set<String>] = [:]
     package private(set) var coverage: DataCoverage
     private let lab: LabAccess, sandbox: Sandbox, survey: LabSurvey
@@ -46,7 +46,7 @@ package struct BackupJobs {
         "*/systemd",
     ]
 
-    /// Runs each job once, and the backups of the drills.
+    /// Runs each scheduled job once, and also the backup commands of the drills.
     package init(
         in scratch: ScratchSandbox, of profile: ManifestProfile, stores: [FoundData],
         byHand: [ScheduledJob] = []
@@ -69,7 +69,7 @@ package struct BackupJobs {
     ///
     /// `ends` returns whether it has read the databases, which must not count as the next job's dump.
     ///
-    /// - Parameter more: Files besides the data whose reading is noted, by their machines.
+    /// - Parameter more: Further files to watch for reads besides the data, by machine.
     init(
         running found: [ScheduledJob], in lab: LabAccess, of sandbox: Sandbox, survey: LabSurvey,
         stores: [FoundData],
@@ -96,7 +96,7 @@ package struct BackupJobs {
             }
             var now = await readCounts(of: stores)
             jobs[number]?.dumped = Set(now.filter { $1.ofRecords > counts[$0]?.ofRecords ?? .max }.keys)
-            // A job may copy each table by its name, and so leave out the store's.
+            // A job may dump each table by name, and so skip the table with the store's records.
             let scanned = now.filter { counts[$0].map($1.hasScannedAllTables) == true }
             for (label, reads) in scanned where jobs[number]?.dumped.contains(label) == false {
                 guard let copies = jobs[number].map(possibleCopies) else { continue }
@@ -122,7 +122,7 @@ package struct BackupJobs {
             data: withBackups, jobs: jobs, alwaysRead: whileIdle.read, counted: Set(counts.keys),
             longhornClaims: Set(survey.longhornVolumes.keys),
             remarks: remarks)
-        // An hourly job may have had nothing to upload at first.
+        // Count only a job's last run: an hourly job may fail in its first run because there is nothing to upload yet.
         coverage.idleJobs = failures.sorted { $0.key < $1.key }.compactMap { number, error in
             let job = found[number - 1]
             guard !found[number...].contains(where: { $0.yaml == job.yaml }) else { return nil }
@@ -174,12 +174,12 @@ package struct BackupJobs {
         return job
     }
 
-    /// What a job has written, but for settings, caches, and what a program keeps for itself in a hidden folder.
+    /// The files that a job has written and that may be backups: not settings, caches or files in hidden folders.
     private func possibleCopies(of job: Job) -> [String: Set<String>] {
         let volumes = survey.items(.volume).map(\.path)
         return job.files.reduce(into: [:]) { copies, own in
             let caches = survey.caches(on: own.key) + ["/etc", "/var/lib/kubelet", "/var/lib/cni"]
-            // A push changes the repository of a service, and is no copy.
+            // A `git push` writes into a repository that a service hosts, which is not a backup.
             let served = coverage.data.files.filter {
                 $0.machine == own.key && $0.item.kind == .repository && !$0.services.isEmpty
             }.map(\.path)
@@ -200,7 +200,7 @@ package struct BackupJobs {
         return counts
     }
 
-    /// The files that any of them has written, by their machines.
+    /// The files that any of the jobs has written, by machine.
     package var files: [String: Set<String>] {
         jobs.values.reduce(into: [:]) { $0.merge($1.files) { $0.union($1) } }
     }
@@ -208,18 +208,18 @@ package struct BackupJobs {
     /// The numbers of the jobs that a section needs, each with the sentence that says why.
     ///
     /// - Parameters:
-    ///   - reads: What the section has read.
-    ///   - stores: The label of a store that has gone back to the time of a job, by that job.
-    ///   - hasPutBackFiles: Whether the section must have got some data from somewhere.
+    ///   - reads: By job number, a file that the job wrote and the section read.
+    ///   - stores: By job number, the label of a store that the section restored to the time of that job.
+    ///   - hasPutBackFiles: Whether the section restored files, and so must have read some backup.
     package func needed(reads: [Int: String], stores: [Int: String], hasPutBackFiles: Bool) -> [Int: String] {
-        // A file that a scheduled job writes too needs no backup by hand.
+        // If a scheduled job writes the same file as a manual backup, the manual backup is not needed.
         let scheduled = Set(reads.filter { jobs[$0.key]?.scheduled.listed != nil }.values)
         let reads = reads.filter { jobs[$0]?.scheduled.listed != nil || !scheduled.contains($1) }
         var reasons = reads.mapValues { "The section reads \($0), which this job writes." }
         reasons.merge(stores.mapValues { "The section takes \($0) back to the time of this job." }) {
             first, _ in first
         }
-        // Reads from a bucket are not seen.
+        // Reads from a bucket cannot be watched, so assume one if no local read explains the restore.
         let unread = Set(stores.keys).subtracting(reads.keys)
         let isUnexplained = reasons.isEmpty && hasPutBackFiles
         for (number, job) in jobs
@@ -236,7 +236,7 @@ package struct BackupJobs {
         return reasons.filter { jobs[$0.key] != nil }
     }
 
-    /// For each job of which files have been read, and not written, one of them.
+    /// By job number, one of the job's files that `events` shows as read and not written; jobs without one are left out.
     package func sources(of events: FileReads.Events) -> [Int: String] {
         jobs.compactMapValues { job in
             var used = job

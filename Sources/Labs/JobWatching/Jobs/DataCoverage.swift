@@ -8,20 +8,20 @@ import Machines
 package import ManifestRuntime
 package import Surveys
 
-/// Makes the table of all data from what the jobs of a scratch lab have done, and from verdicts.
+/// Builds the table that shows which job saves, and which drill restores, each part of a lab's data.
 package struct DataCoverage {
     package let data: LabData
     package let jobs: [Int: BackupJobs.Job]
     /// The files that were read while no job ran, by their machines.
     var alwaysRead: [String: Set<String>] = [:]
-    /// The databases of which it is known how often they were read, by their labels.
+    /// The labels of the databases whose servers count reads.
     var counted: Set<String> = []
-    /// The claims whose volumes are Longhorn's. It is known of each whether a job has saved it.
+    /// The claims on Longhorn volumes; for these it is always known whether a job has saved them.
     var longhornClaims: Set<String> = []
     var remarks: [String] = []
     /// The jobs that never run or fail, each with the reason.
     package var idleJobs: [String] = []
-    /// The job from whose backup a section has put a part back, by the label of that part.
+    /// By a part's label, the job whose backup a section used to restore that part.
     package var restoredFrom: [String: Int] = [:]
 
     /// The jobs that have made a copy of a part, and whether they have copied all of it.
@@ -30,7 +30,7 @@ package struct DataCoverage {
         return ofVolumes.isEmpty ? ofFiles : (Set(ofFiles.jobs + ofVolumes).sorted(), true)
     }
 
-    /// The jobs that have had Longhorn save each volume on which a part is.
+    /// The jobs during which Longhorn backed up every volume that holds the part.
     func volumeSavers(of part: LabData.Part) -> [Int] {
         jobs.filter { part.isOn(claims: $1.savedClaims) }.keys.sorted()
     }
@@ -42,7 +42,7 @@ package struct DataCoverage {
             members.indices.filter { job.read[members[$0].machine]?.contains(members[$0].path) == true }
         }
         guard part.server == nil else {
-            // A server reads some of its files whenever it is asked anything.
+            // A database server reads some of its files for any query, so a few reads do not show a backup.
             let copies = read.filter {
                 jobs[$0]?.dumped.contains(part.label) == true || 2 * $1.count > members.count
                     || jobs[$0]?.isBaseBackup == true
@@ -50,20 +50,20 @@ package struct DataCoverage {
             }
             return (copies.keys.sorted(), true)
         }
-        // A job that starts a service again has it read a few files.
+        // Ignore jobs that read only a few files: they may just have restarted the service.
         let most = read.values.map(\.count).max() ?? 0
         let copies = read.filter { 10 * $1.count > most }
         return (copies.keys.sorted(), Set(copies.values.joined()).count == members.count)
     }
 
     func members(of part: LabData.Part) -> [(machine: String, path: String)] {
-        // A user's systemd reads its units whenever it is asked about one of its timers.
+        // Skip a user's systemd units: systemd reads them whenever it is asked about one of its timers.
         part.watchedFiles.filter { file in
             alwaysRead[file.machine]?.contains(file.path) != true && !file.path.contains("/.config/systemd/")
         }
     }
 
-    /// Whether a job would have been seen to save a part; a server may hand out its data without reading a file.
+    /// Whether a backup of this part would have been noticed; a server may hand out its data without reading a file.
     func isWatched(_ part: LabData.Part) -> Bool {
         let mayBeRead = jobs.values.contains { job in
             !job.places.isEmpty
@@ -74,14 +74,14 @@ package struct DataCoverage {
         return isSeen || !volumeSavers(of: part).isEmpty || jobs.values.allSatisfy(\.places.isEmpty)
     }
 
-    /// Some jobs, with the later ones that carry their files on.
+    /// These jobs, plus the later jobs that copy their files further, such as an upload of a dump.
     package func withCarriers(_ first: [Int]) -> [Int] {
         jobs.sorted { $0.key < $1.key }.reduce(into: first) { chain, next in
             if !next.value.sources.isDisjoint(with: chain) { chain.append(next.key) }
         }.distinct
     }
 
-    /// - Parameter verdicts: The newest of each case.
+    /// - Parameter verdicts: The newest verdict of each case.
     package func table(of profile: ManifestProfile, verdicts: [Verdict]) -> DataTable {
         let cases = profile.caseOutlines
         var rows = [DataTable.Row]()
@@ -95,7 +95,7 @@ package struct DataCoverage {
                 )
             }
             let best = restores.min { $0.rank < $1.rank }
-            // A job that reads such a folder may only use the program or the Compose file in it.
+            // List an unused folder only as a remark: a job that reads it may just use a program or Compose file in it.
             if part.isUnused || data.isLeftOver(part),
                 restores.allSatisfy({ !$0.outline.targets.machines.isEmpty })
             {
@@ -141,9 +141,9 @@ package struct DataCoverage {
                 ? .onSameMachine : restore?.state == .passed ? .restored : .notRestored)
     }
 
-    /// The jobs from whose backups a server's data has come back, in a trial or in a case.
+    /// The jobs whose backups have restored a database server's data, in a trial or in a case.
     ///
-    /// Of a case's several jobs, those count that leave a copy and were not seen to save anything else.
+    /// If a case runs several jobs, only those count that leave a copy and were not seen to save anything else.
     private func sources(of part: LabData.Part, by restore: Restore?) -> [Int] {
         guard part.server != nil, let restore, restore.state == .passed else {
             return restoredFrom[part.label].map { [$0] } ?? []
@@ -157,9 +157,9 @@ package struct DataCoverage {
     }
 }
 
-/// What one case shows of one part.
+/// What one drill case shows about the restore of one part of the data.
 private struct Restore {
-    /// The most telling first.
+    /// The results, the most informative first.
     enum State: String, CaseIterable {
         case passed, failed, unproven
         case partial = "passed for a part"
@@ -169,18 +169,18 @@ private struct Restore {
     let outline: ManifestProfile.CaseOutline
     let state: State
 
-    /// Nil if the case does not destroy it.
+    /// Nil if the case does not destroy the part.
     init?(of part: LabData.Part, in outline: ManifestProfile.CaseOutline, verdict: Verdict?) {
         self.outline = outline
         guard let verdict, let whole = verdict.survey?.destroyed else {
             guard outline.targets.touches(part) else { return nil }
-            // A pass that does not say what was destroyed shows nothing here.
+            // A passed verdict that does not list what was destroyed counts as not run.
             state =
                 verdict.flatMap { $0.result == .passed ? nil : State(rawValue: $0.result.rawValue) }
                 ?? .notRun
             return
         }
-        // A fault that only overwrites settings, which the plays then put right, shows no restore.
+        // A fault that only overwrites settings, which the plays then repair, does not prove a restore.
         guard !outline.backup.isEmpty || outline.targets.touches(part) else { return nil }
         let isWhole = whole.contains(part.label)
         guard isWhole || verdict.survey?.partlyDestroyed?.contains(part.label) == true else { return nil }
@@ -189,7 +189,7 @@ private struct Restore {
             ? .failed : verdict.result == .unproven ? .unproven : isWhole ? .passed : .partial
     }
 
-    /// A drill of this data comes before one of its whole machine.
+    /// The sort key: by state, and then a drill of just this data before a drill of its whole machine.
     var rank: (Int, Int) { (State.allCases.firstIndex(of: state) ?? 0, outline.targets.machines.count) }
     var words: String { "\(outline.drill), \(state.rawValue)" }
 }
@@ -199,7 +199,7 @@ extension LabData.Part {
         !files.isEmpty && files.allSatisfy { $0.claim.map(claims.contains) == true }
     }
 
-    /// Its plain files, or a sample of them.
+    /// The part's plain files, or a sample of them if there are 2000 or more.
     var watchedFiles: [(machine: String, path: String)] {
         let all = files.flatMap { file in file.members.sorted().map { (file.machine, $0) } }
         return all.enumerated().filter { $0 % (1 + all.count / 2000) == 0 || $1.1.hasSuffix("/pg_control") }

@@ -5,7 +5,7 @@ import LabInfrastructure
 /// How often the tables of one database have been read, as its server counts that.
 struct DatabaseReads {
     let store: MachineStore
-    /// The reads of the store's records, which only a dump of the whole database makes.
+    /// How often the store's records were read; only a dump of the whole database reads them.
     let ofRecords: Int
     /// The full reads of each other table, by its id.
     private let ofTables: [Substring: Int]
@@ -25,9 +25,9 @@ struct DatabaseReads {
         !ofTables.isEmpty && ofTables.allSatisfy { id, count in count > earlier.ofTables[id] ?? .max }
     }
 
-    /// Whether some files have a value of each table; an app reads tables too, so a read alone shows no copy.
+    /// Whether these files contain a value from each table, since a scan alone may be the app's and not a backup.
     ///
-    /// It reads each table itself.
+    /// This check reads each table itself, so it raises the read counts.
     func isEachTable(in files: [String: Set<String>], of lab: LabAccess) async -> Bool {
         let paths = files.filter { !$1.isEmpty }.mapValues { $0.sorted().joined(separator: "\n") }
         guard !paths.isEmpty, let printed = try? await lab.run(store.tableMarks, of: store) else {

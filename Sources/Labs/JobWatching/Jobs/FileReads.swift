@@ -2,15 +2,15 @@ import EmbeddedPython
 import LabComponents
 import LabInfrastructure
 
-/// Sees which of some files are read in a scratch lab.
+/// Watches which of some files are read in a scratch lab.
 package struct FileReads {
-    /// Files by their machines.
+    /// The files that were accessed, by machine.
     package struct Events {
         package let read: [String: Set<String>]
         package let written: [String: Set<String>]
-        /// Those that were first read after a unit or a container had been started again.
+        /// The files that were first read after a unit or a container had restarted.
         let readAfterRestart: [String: Set<String>]
-        /// The folders of these files that were listed.
+        /// The folders of watched files whose entries were listed.
         let listed: [String: Set<String>]
     }
 

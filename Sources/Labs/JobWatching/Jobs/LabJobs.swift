@@ -7,7 +7,7 @@ package import Machines
 package import ManifestRuntime
 package import Surveys
 
-/// Sees what the scheduled jobs of a manifest's lab save, in the same way as for the table of all data.
+/// Runs the scheduled jobs of a manifest's lab to see what they save, with the same method as `DataCoverage`.
 package struct LabJobs: ScheduledJobs {
     private let profile: ManifestProfile
 
@@ -68,19 +68,19 @@ package struct LabJobs: ScheduledJobs {
         return saved
     }
 
-    /// A job's error, with the reason if the sandbox has kept the job from a server outside.
+    /// A job's error, with an explanation if the job failed because the sandbox blocks external servers.
     private static func explained(_ error: String) -> String {
         guard TaskObstacle(shownBy: error) == .network else { return error }
         return "\(error) (a sandbox cannot download, so this may work in production)"
     }
 
-    /// A store in each database of a server, whose count of reads shows a dump.
+    /// One store in each database of a server; when the read count of its records rises, the database was dumped.
     private func countedStores(in lab: LabAccess, survey: LabSurvey) async throws -> [FoundData] {
         let hasPods = survey.items(.database).contains { $0.about["where"]?.hasPrefix("in pod") == true }
         let pods = hasPods ? (try? await ClusterObjects.read("pods", in: lab).pods) ?? [] : []
         let stores = StoreSearch(survey: survey, machines: lab.machines, pods: pods).candidates.filter(
             \.isInServer)
-        // A store that the clients have used must get no record that they have not sent.
+        // Write only to an empty store: one that the clients have used must get no record that they have not sent.
         for one in stores where await lab.lastRecord(of: one.store) == nil {
             _ = try? await lab.run(one.store.prepare, of: one.store)
             await lab.write(0, to: [one])
@@ -99,7 +99,7 @@ extension LabSurvey {
 }
 
 extension ScheduledJob {
-    /// Its command may have a password.
+    /// A digest that identifies the job without showing its command, which may contain a password.
     fileprivate var id: String { String((yaml + (listed?.command ?? "")).utf8.sha256.prefix(16)) }
 }
 
@@ -112,7 +112,7 @@ extension DataCoverage {
         return readers.filter { $0.count > 0 }.max { $0.count < $1.count }?.job
     }
 
-    /// The labels of the data whose folders a job has listed; a server lists its own whenever it is asked.
+    /// The labels of the parts whose folders a job has listed, except servers, which list their folders for any query.
     fileprivate func parts(visitedBy job: BackupJobs.Job) -> [String] {
         let visited = data.parts.filter { part in
             part.server == nil

@@ -15,14 +15,14 @@ package struct ScheduledJob {
         /// Its minute and its hour.
         let time: String
         var command = ""
-        /// Its times as cron writes them; nil for a job of systemd or anacron.
+        /// Its schedule in cron's syntax; nil for a job of systemd or anacron.
         var schedule: String?
-        /// The seconds from one run to the next, if it counts from its last run.
+        /// The seconds between two runs, for a job that is scheduled relative to its last run.
         var interval: Double?
         /// Nil if its schedule could not be read.
         var timetables: [Timetable]?
 
-        /// The minutes since noon; nil for a job of every hour.
+        /// Its start in minutes after noon, so that a night sorts in order; nil for a job that runs every hour.
         var minute: Int? {
             let numbers = time.split(separator: " ").map { Int($0.prefix(while: \.isNumber)) }
             guard numbers.count == 2, let hour = numbers[1] else { return nil }
@@ -30,17 +30,17 @@ package struct ScheduledJob {
         }
     }
 
-    /// What starts it.
+    /// The command that starts the job.
     let command: LabCommand
-    /// The action that does the same.
+    /// The manifest action that runs the job, as YAML.
     package let yaml: String
-    /// How a table names it.
+    /// The job's short name in the table of data.
     package let name: String
     /// Nil if nothing schedules it.
     private(set) var listed: Listed?
-    /// What is followed in the place of its command.
+    /// The runbook section that is followed instead of a command, for a manual backup.
     package private(set) var section: Section?
-    /// Why it is not known when it fires; nil if that is known.
+    /// Why the job's schedule could not be read; nil if it could.
     private(set) var unreadSchedule: String?
 
     private static let listCronJobs = #"""
@@ -49,9 +49,9 @@ package struct ScheduledJob {
             time: .spec.schedule | sub("@hourly"; "0 *") | sub("@.*"; "0 0") | [splits(" +")][:2] | join(" ")}'
         """#
 
-    /// Those of a lab in the order of a night, and then the other commands that its drills take as backups.
+    /// A lab's scheduled jobs in the order in which they run at night, then the other backup commands of its drills.
     ///
-    /// - Parameter byHand: Backups that nothing schedules; they come first, so that a job's copy replaces theirs.
+    /// - Parameter byHand: Manual backups; they come first, so that a scheduled job's copy replaces theirs.
     static func all(
         in lab: LabAccess, of profile: ManifestProfile, survey: LabSurvey, byHand: [ScheduledJob]
     ) async throws
@@ -70,7 +70,7 @@ package struct ScheduledJob {
         return jobs
     }
 
-    /// Those that something schedules, in the order of a night.
+    /// The lab's cron jobs, timers and CronJobs, in the order in which they run at night.
     static func scheduled(in lab: LabAccess, survey: LabSurvey) async throws -> [ScheduledJob] {
         func jobs(_ lines: [String]?, on machine: String?) throws -> [ScheduledJob] {
             try (lines ?? []).map {
@@ -85,7 +85,7 @@ package struct ScheduledJob {
         return night(of: try await withTimetables(found))
     }
 
-    /// Adds the times of the jobs that have a schedule of cron; systemd has given those of the timers.
+    /// Adds a timetable to each job with a cron schedule; timers already have theirs from systemd.
     static func withTimetables(_ jobs: [ScheduledJob]) async throws -> [ScheduledJob] {
         var known: [Timetable.Scheduler: [String: Timetable]] = [:]
         var problem = "it cannot be read"
@@ -107,7 +107,7 @@ package struct ScheduledJob {
         }
     }
 
-    /// The program that reads its schedule; only a CronJob has no machine.
+    /// The program that reads the job's schedule; a job without a machine is a Kubernetes CronJob.
     private var scheduler: Timetable.Scheduler { command.machine == nil ? .kubernetes : .cron }
 
     /// The longest time in which none of some jobs starts, in seconds; nil if that is not known.
@@ -118,7 +118,7 @@ package struct ScheduledJob {
         return listed.compactMap(\.interval).reduce(byCalendar, min)
     }
 
-    /// Throws what its scheduler cannot say: that its time never comes, as 30 February does not.
+    /// Throws if the job's schedule never fires, such as on 30 February, which its scheduler would not report.
     func checkSchedule() throws(NotYet) {
         guard let schedule = listed?.schedule, let why = listed?.timetables?.first?.whyNeverFires(schedule)
         else { return }
@@ -127,7 +127,7 @@ package struct ScheduledJob {
         throw error
     }
 
-    /// A job of every hour runs before the others, and again after them.
+    /// Sorts jobs by their time of night; an hourly job runs before the others, and again after them.
     static func night(of jobs: [ScheduledJob]) -> [ScheduledJob] {
         let hourly = jobs.filter { $0.listed?.minute == nil }
         let others = jobs.filter { $0.listed?.minute != nil }.sorted {
@@ -145,14 +145,14 @@ package struct ScheduledJob {
         return machine == command.machine && Self.gist(of: script) == Self.gist(of: own)
     }
 
-    /// A command without what only starts it.
+    /// A command without its `runuser` or `systemctl start` wrapper.
     fileprivate static func gist(of script: String) -> String {
         let inner = script.wholeMatch(of: /runuser -l \S+ (?:-s \S+ )?-c '(?:export [^;]*;)*(.*)'/)?.1
         let unit = script.wholeMatch(of: /systemctl start (?:--wait )?(\S+?)(?:\.service)?/)?.1
         return String(inner ?? unit ?? script[...])
     }
 
-    /// Its first words; an option or a variable may have a password.
+    /// A short name from a script's first words, without options and variables, which may contain a password.
     fileprivate static func name(of script: String) -> String? {
         let words = gist(of: script).replacing(/^(cd|test|\[) [^;&]+[;&]+/, with: "").split(
             whereSeparator: \.isWhitespace

@@ -4,7 +4,7 @@ import Surveys
 ///
 /// Longhorn saves the blocks of a volume, so no file on that volume is seen to be read.
 struct VolumeBackups {
-    /// The names of the backups, by the claims of all Longhorn's volumes, such as `tools/data-vault-0`.
+    /// The names of the backups of each Longhorn volume, by its claim, such as `tools/data-vault-0`.
     private let byClaim: [String: Set<Substring>]
 
     /// Prints a line for each volume that has a claim: the claim, and then the names of its backups.
@@ -27,7 +27,7 @@ struct VolumeBackups {
             lines: survey.longhornVolumes.isEmpty ? [] : try await lab.lines(of: LabCommand(Self.listing)))
     }
 
-    /// The claims that have got a new backup.
+    /// The claims that have a backup which `earlier` does not have.
     func claims(savedSince earlier: Self) -> Set<String> {
         Set(byClaim.filter { claim, names in !names.isSubset(of: earlier.byClaim[claim] ?? []) }.keys)
     }

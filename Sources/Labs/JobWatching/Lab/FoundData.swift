@@ -19,7 +19,7 @@ package struct FoundData: Sendable {
         self.name = plain.isEmpty ? kind.rawValue : String(plain)
     }
 
-    /// These, with the machine or the namespace added to each name that is taken.
+    /// Makes the names unique, by adding the machine or the namespace (and then a number) to a name that is already taken.
     static func namedApart(_ all: [FoundData]) -> [FoundData] {
         var taken: Set<String> = []
         return all.map { data in
@@ -60,7 +60,7 @@ package struct FoundData: Sendable {
     /// Whether it is one of the databases of a server.
     package var isInServer: Bool { [.postgres, .mariadb].contains(store.kind) }
 
-    /// Whether it is the store in a database of a server, or in Redis.
+    /// Whether this store is in the given part, which is a database of a server or a Redis.
     package func `is`(_ part: LabData.Part) -> Bool {
         part.server.map(isServed) == true && part.database == store.settings["database"]
     }

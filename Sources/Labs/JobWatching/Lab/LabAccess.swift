@@ -9,7 +9,7 @@ package import ManifestRuntime
 import Runbooks
 package import Surveys
 
-/// A lab on which `init` tries what it is about to write.
+/// Runs commands and surveys in a running lab, whether this process or another one owns it.
 package struct LabAccess: Sendable {
     package let id: String
     package let machines: [String]
@@ -20,7 +20,7 @@ package struct LabAccess: Sendable {
     private let execute:
         @Sendable (_ words: [String], _ machine: String?, _ input: String) async throws -> String
 
-    /// The lab that is up for a profile; nil if there is none.
+    /// Connects to the profile's lab that another process runs; nil if none is up.
     package init?(of profile: ManifestProfile) throws {
         let labs = SandboxRoll(runs: try RunFolders.open()).labs.filter {
             $0.record?.project == profile.manifest.files.folder
@@ -45,7 +45,7 @@ package struct LabAccess: Sendable {
         }
     }
 
-    /// A sandbox of this process.
+    /// Uses a sandbox that this process owns.
     package init(_ testbed: Testbed, of profile: ManifestProfile) {
         self.testbed = testbed
         id = "\(testbed.sandbox.id)"
@@ -55,7 +55,7 @@ package struct LabAccess: Sendable {
             do {
                 output = try await testbed.run(words, on: machine, input: input, timeout: .seconds(150))
             } catch  where !Task.isCancelled {
-                // A job may never end, and a section may switch a machine off.
+                // Treat this like a failed command: a job may never end, and a section may switch a machine off.
                 throw NotYet("\(error)")
             }
             guard output.exit != 0 else { return output.stdout }
@@ -67,7 +67,7 @@ package struct LabAccess: Sendable {
 
     /// What a command prints.
     ///
-    /// - Throws: `NotYet` with its last words if it fails.
+    /// - Throws: `NotYet` with the command's last line of output if it fails.
     @discardableResult
     package func output(of command: LabCommand, input: String = "") async throws -> String {
         try await execute(["bash", "-euo", "pipefail", "-c", command.script], command.machine, input)
@@ -161,7 +161,7 @@ package struct LabAccess: Sendable {
     ) async throws -> LabSurvey {
         try await eventually("the machines have booted", within: .seconds(300), every: .seconds(2)) {
             var parts: [LabSurvey] = []
-            // Only the API knows whose a volume is.
+            // Only the Kubernetes API knows which claim a volume belongs to.
             let outside = SurveyRequest([.kubernetes], in: "the operator's side", seconds: 100)
             let cluster = try await readers.contains(.claims) ? answer(to: outside, on: nil) : LabSurvey()
             for machine in machines {

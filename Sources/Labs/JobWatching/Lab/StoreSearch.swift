@@ -10,7 +10,7 @@ package struct StoreSearch {
     /// A running pod; names are `NAMESPACE/NAME`.
     package struct Pod: Decodable {
         package let name: String
-        /// What `kubectl exec` takes also after the pod was replaced.
+        /// A target for `kubectl exec` that stays valid when the pod is replaced, such as `NAMESPACE/deployment/NAME`.
         let workload: String
         let containers: [String]
         let claims: [String]
@@ -57,7 +57,7 @@ package struct StoreSearch {
         return (data, gaps)
     }
 
-    /// All stores that may work, each with a name of its own.
+    /// A store for each database and data folder, with unique names; none of them has been tried yet.
     package var candidates: [FoundData] {
         let served =
             databases.compactMap(database) + redisServers.filter { server(of: $0)?.isReplica != true }
@@ -146,7 +146,7 @@ package struct StoreSearch {
             }
     }
 
-    /// A dump restores a database, and no file that a store would put beside it.
+    /// Whether a folder holds only database files; it then gets no folder store, since a dump would not restore its records.
     private func hasOnlyDatabases(_ folder: LabSurvey.Item) -> Bool {
         let root = folder.about["path", default: ""]
         let name = "\(folder.kind.rawValue) \(folder.name)"
@@ -160,7 +160,7 @@ package struct StoreSearch {
         return "find \(folder.asShellWord) -maxdepth 3 \(names) | grep ."
     }
 
-    /// A server may be in any container of its pod, and Redis may listen on its machine's address alone.
+    /// The settings to try: the server may be in any container of its pod, and Redis may not listen on localhost.
     private func variants(of store: MachineStore) -> [MachineStore] {
         var more = (pod(at: store.place)?.containers ?? []).map { ["container": $0] }
         if store.kind == .redis, let machine = store.machine { more.append(["host": machine]) }

@@ -2,10 +2,10 @@ import Boundary
 import DrillEngine
 import StrictYAML
 
-/// `argocd.synced-and-healthy`: every Application is Synced and Healthy, by a status that is not left over from before.
+/// `argocd.synced-and-healthy`: every Application is Synced and Healthy, according to a fresh status.
 ///
-/// A dead controller leaves its last status standing, so the probe asks for a refresh and waits until that is done. A
-/// refresh only has Argo CD compare now what it would compare within minutes. It would help a section, so there is none during one.
+/// A dead controller leaves its last status behind, so the probe asks for a refresh and waits for it. A refresh only makes
+/// Argo CD compare now what it would compare within minutes. That would help a section, so none is requested during one.
 struct ApplicationsHealthy: Probe, Component {
     static let keys = ["namespace", "applications", "except"]
 
@@ -28,19 +28,19 @@ struct ApplicationsHealthy: Probe, Component {
             "\(status?.sync?.status ?? "Unknown") and \(status?.health?.status ?? "Unknown")"
         }
 
-        /// Its state with Argo CD's error; a rejected object is only in the last sync, and not among the conditions.
+        /// The state with Argo CD's error; the error for a rejected object is only in the last sync, not in the conditions.
         var stateAndError: String {
             let ofSync = status?.operationState.flatMap { $0.phase == "Succeeded" ? nil : $0.message }
             let ofCondition = status?.conditions?.first { !$0.type.hasSuffix("Warning") }?.message
             guard let error = ofCondition ?? ofSync ?? status?.conditions?.first?.message else {
                 return state
             }
-            // Helm's error, with its file and line, comes after the whole command that Argo CD ran.
+            // Keep the end of a long error: Helm's message, with its file and line, comes after the whole command line.
             return "\(state) (\(error.count > 400 ? "\(error.prefix(100)) … \(error.suffix(300))" : error))"
         }
     }
 
-    /// The Applications that are not Synced and Healthy, by their state; one cause often hits all, so it is told once.
+    /// One line for each bad state, with the Applications in that state, since one cause often hits all of them.
     static func problems(of applications: [Application]) -> [String] {
         Dictionary(grouping: applications.filter { $0.state != "Synced and Healthy" }, by: \.stateAndError)
             .sorted { $0.key > $1.key }.map { state, group in
@@ -79,7 +79,7 @@ struct ApplicationsHealthy: Probe, Component {
     var path: String { "/apis/argoproj.io/v1alpha1/namespaces/\(namespace)/applications" }
 
     func askForRefresh(in testbed: Testbed) async throws {
-        // Argo CD can miss a request, and the same value again would not wake it. All values but `hard` mean `normal`.
+        // Argo CD can miss a request and ignores an unchanged value, so use a new one. Any value but `hard` means `normal`.
         let value = "normal-\(UInt32.random(in: 0...UInt32.max))"
         for name in try await testbed.list(Application.self, at: path).map(\.metadata.name) {
             try await testbed.askAPI(

@@ -43,7 +43,7 @@ package struct ArgoReactions: Sendable {
         self.probe = probe
     }
 
-    /// Returns what still goes on after the deadline; a cluster that does not answer does not react either.
+    /// Waits for the syncs to end; returns those still running at the deadline, or nil if none is or the cluster is down.
     package func awaitEnd(in testbed: Testbed) async -> String? {
         let began = ContinuousClock.now
         do {
@@ -51,7 +51,7 @@ package struct ArgoReactions: Sendable {
             while true {
                 let all = try await testbed.list(Application.self, at: probe.path)
                 let waited = began.duration(to: .now) / testbed.slowdown
-                // The fault may have ended the controller.
+                // Wait only 20 s for a refresh, because the fault may have killed the controller.
                 let busy = all.filter { $0.isSyncing || $0.isRefreshing && waited < .seconds(20) }.map(
                     \.metadata.name)
                 guard !busy.isEmpty else { return nil }

@@ -11,9 +11,9 @@ struct DiskFill: Action, Component {
     static let keys = MachineFolder.keys + ["file"]
     let arrangesLab = true
 
-    /// The room on a small disk before the fault, and so after the file is deleted.
+    /// The free space on a small disk before the fault, and again after the filler file is deleted.
     private static let roomMB = 128
-    /// With less, a disk counts as full: programs free a little now and then.
+    /// A disk with less free space counts as full; the limit is not zero because programs free a little now and then.
     private static let leastMB = 32
 
     private let folder: MachineFolder
@@ -55,7 +55,7 @@ struct DiskFill: Action, Component {
         }
         let disk = try await machine.addSmallDisk(sizeMB: used + Self.roomMB)
         try await testbed.output(of: folder.script("move", disk), on: target)
-        // Programs and containers that run would go on with the old folder.
+        // Reboot, or running programs and containers would keep using the old folder.
         try await machine.restart(deadline: .seconds(300))
         return true
     }
@@ -74,9 +74,9 @@ struct DiskFill: Action, Component {
         try await testbed.output(of: folder.script("fill", file), on: target, timeout: .seconds(60))
     }
 
-    /// The number with which the last line of a program's answer about the folder begins.
+    /// Runs `df` or `du` on the folder, and returns the number at the start of its last line.
     private func number(_ command: [String], in testbed: Testbed) async throws -> Int {
-        // du fails if a file is deleted while it counts.
+        // Ignore the exit status: `du` fails if a file is deleted while it counts.
         let output = try await testbed.run(command + [folder.path + "/"], on: target, timeout: .seconds(60))
         let word = output.stdout.split(separator: "\n").last?.split(whereSeparator: \.isWhitespace).first
         guard let number = word.flatMap({ Int($0) }) else { throw NotYet(noAnswer: output.lastLine) }

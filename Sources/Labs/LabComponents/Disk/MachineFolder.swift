@@ -19,7 +19,7 @@ package struct MachineFolder: Sendable, CustomStringConvertible {
     package var description: String { "\(path) of \(machine)" }
     var isRoot: Bool { path.allSatisfy { $0 == "/" || $0 == "." } }
 
-    /// The command that has `disk.py` do something to it.
+    /// The command that runs `disk.py` with a verb, such as `fill`, on this folder.
     func script(_ verb: String, _ arguments: String...) -> [String] {
         ["python3", "-IS", "-c", Python.Components.disk, verb, path]
             + arguments

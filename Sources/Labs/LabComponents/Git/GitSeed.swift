@@ -10,7 +10,7 @@ package struct GitSeed: Provisioner {
     /// The clone, with its edits.
     package let tree: WorkingTree
     let summary: String
-    /// Where it is pushed to; nil if it is enough that `~/lab` has its files.
+    /// The URL to push to; nil if the clone's files only have to be in `~/lab`.
     private let url: String?
     private let branch: String
     private let login: [String]
@@ -42,7 +42,7 @@ package struct GitSeed: Provisioner {
         }
     }
 
-    /// A folder of the profile's own files, or with `schema: 1` any clone.
+    /// The tree of a `from` that is no declared clone: a folder of the profile's own files, or with `schema: 1` any clone.
     private static func unboundTree(at from: YAMLNode, _ components: Components) throws -> WorkingTree {
         let files = components.files
         let written = try from.string()

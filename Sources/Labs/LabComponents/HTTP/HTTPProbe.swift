@@ -37,7 +37,7 @@ struct HTTPProbe: MachineProbe, Component {
 }
 
 extension Testbed {
-    /// Sends a request from the operator's side or from a machine; the token goes from its file to `curl` through no argument list.
+    /// Sends a request from the operator's side or from a machine; the token never appears on a command line.
     func request(_ method: String, _ url: String, tokenFile: String? = nil, on machine: String? = nil)
         async throws -> (Int, String)
     {

@@ -5,7 +5,7 @@ import StrictYAML
 
 /// `claim.delete`: deletes claims, their volume objects and the pods that hold them.
 ///
-/// Whether the files go too is for each volume's reclaim policy to say, as in production.
+/// As in production, each volume's reclaim policy decides whether its files are deleted too.
 package struct ClaimDeletion: Action, Component {
     static let keys = ["claim"]
 
@@ -48,14 +48,14 @@ package struct ClaimDeletion: Action, Component {
         return nil
     }
 
-    /// The names of the deleted volumes are kept with the sandbox, since one action serves many.
+    /// The file with the names of the deleted volumes; it is in the sandbox's folder, since many sandboxes share one action.
     private func record(in testbed: Testbed) -> SharedPath {
         SharedPath("\(testbed.sandbox.folder)/deleted-\(target.replacing("/", with: "-").prefix(200))")
     }
 
-    /// Prints the volumes.
+    /// Deletes the claims and their pods, and prints the names of their volumes.
     ///
-    /// One that its provisioner is to delete is left to that.
+    /// A volume with the reclaim policy `Delete` is left for its provisioner to delete.
     private static let script = #"""
         kept=()
         for claim; do

@@ -18,13 +18,13 @@ package struct CronJobRun: Action, Component {
     package var summary: String { "the CronJob \(cronJob)" }
     package var target: String { "the lab" }
 
-    /// The events after which a pod never starts: it names what does not exist, or is refused.
+    /// Texts in warning events that mean that a pod will never start: it refers to something missing, or is refused.
     private static let obstacles = [
         "not found", "couldn't find key", "references non-existent", "violates PodSecurity", " is invalid: ",
         "must specify ", "runAsNonRoot", "InvalidImageName",
     ]
 
-    /// The job is removed afterwards, since its pod would keep its claims from being deleted.
+    /// The script that runs the job; it deletes the job afterwards, since its pod would block the deletion of its claims.
     package var script: String {
         #"""
         k() { \#(cronJob.kubectl) "$@"; }

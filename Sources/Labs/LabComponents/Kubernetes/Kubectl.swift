@@ -25,7 +25,7 @@ extension [Condition]? {
 }
 
 extension Testbed {
-    /// Runs the operator's `kubectl`, with his kubeconfig, and returns what it printed.
+    /// Runs `kubectl` with the operator's kubeconfig, and returns what it printed.
     @discardableResult
     func kubectl(_ arguments: String...) async throws -> String { try await runKubectl(arguments) }
 
@@ -38,21 +38,21 @@ extension Testbed {
         }
     }
 
-    /// The command line of `kubectl`, which gives up on a silent server.
+    /// A `kubectl` command line with a timeout, so that it gives up on a silent server.
     func kubectl(_ arguments: [String]) -> [String] {
         ["kubectl", "--request-timeout=\(5 * slowdown)s"] + arguments
     }
 
-    /// What is at a path of the API, which is read as it is to spare `kubectl` its discovery.
+    /// Reads a path of the Kubernetes API with `--raw`, which saves `kubectl` the time for API discovery.
     @discardableResult
     func read(_ path: String) async throws -> Data { try await askAPI(path, or: ["get", "--raw", path]) }
 
-    /// The objects at such a path.
+    /// The objects that the API lists at a path.
     func list<Item: Decodable>(_ type: Item.Type, at path: String) async throws -> [Item] {
         try JSONDecoder().decode(ObjectList<Item>.self, from: await read(path)).items
     }
 
-    /// Sends a request over the connection of the health check, or else has `kubectl` do the same.
+    /// Sends a request through the health check's shared connection, or runs `kubectl` with `arguments` if there is none.
     @discardableResult
     func askAPI(_ path: String, patch: String? = nil, or arguments: [String]) async throws -> Data {
         let plain: @Sendable () async throws -> Data = { try await Data(runKubectl(arguments).utf8) }

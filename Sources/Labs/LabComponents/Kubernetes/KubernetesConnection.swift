@@ -28,7 +28,7 @@ package actor KubernetesConnection {
 
     private init(in testbed: Testbed) { self.testbed = testbed }
 
-    /// Runs `body` with a connection, which is made only if it asks the API server.
+    /// Runs `body` with a shared connection, which is opened only when `body` first asks the API server.
     nonisolated(nonsending) package static func shared<Value>(
         in testbed: Testbed, by body: () async throws -> Value
     ) async throws -> Value {
@@ -45,7 +45,7 @@ package actor KubernetesConnection {
 
     /// The answer to a GET, or to a merge patch.
     ///
-    /// If there is none, `kubectl` is asked, whose errors people know.
+    /// If the proxy gives no good answer, `kubectl` repeats the request, because users know its error messages.
     func request(_ path: String, patch: String?, or kubectl: @Sendable () async throws -> Data) async throws
         -> Data
     {

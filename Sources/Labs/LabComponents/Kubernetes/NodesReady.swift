@@ -33,7 +33,7 @@ struct NodesReady: MachineProbe, Component {
             return node.spec.unschedulable == true ? "\(name) is cordoned" : nil
         }
         guard problems.isEmpty else { throw NotYet(problems.joined(separator: ", ")) }
-        // A node stays Ready for a grace period after its death, and through a cold start of the whole cluster.
+        // Ask each kubelet too: a node stays Ready for a while after it dies, and through a cold start of the cluster.
         try await withThrowingTaskGroup { group in
             for name in names {
                 group.addTask {

@@ -16,6 +16,6 @@ package struct ObjectName: Sendable, CustomStringConvertible {
     }
 
     package var description: String { "\(namespace)/\(name)" }
-    /// The beginning of a command in its namespace.
+    /// The start of a `kubectl` command in the object's namespace.
     var kubectl: String { "kubectl --namespace=\(namespace)" }
 }

@@ -10,7 +10,7 @@ package actor OutdatedPods {
         let binaryData: [String: String]?
     }
 
-    /// The parts of a pod that say which of them it uses, and since when.
+    /// The parts of a pod that say which ConfigMaps and Secrets it uses, and which containers it runs.
     struct Reader: Decodable {
         struct Container: Decodable { let containerID: String? }
         struct Status: Decodable {
@@ -22,19 +22,19 @@ package actor OutdatedPods {
         let status: Status
     }
 
-    /// For the containers of each pod, the hashes that its settings had when those containers were first seen.
+    /// By a pod's container ids, the hashes that its ConfigMaps and Secrets had when those containers were first seen.
     private var firstSeen: [[String]: [String: Int]] = [:]
 
     package init() {}
 
-    /// Returns a line for each such pod; call it before an edit too.
+    /// Returns a line for each outdated pod; call it before an edit too, to record the old settings.
     ///
-    /// A lab without a cluster has none, and a cluster that does not answer is left to the probes.
+    /// The result is empty without a cluster, or if the cluster does not answer, which the probes report.
     @discardableResult
     package func find(in testbed: Testbed) async -> [String] {
         async let pods = testbed.list(Reader.self, at: "/api/v1/pods")
         async let configMaps = testbed.list(Settings.self, at: "/api/v1/configmaps")
-        // Helm keeps its large history in Secrets.
+        // Skip the Secrets in which Helm keeps its large history.
         async let secrets = testbed.list(
             Settings.self, at: "/api/v1/secrets?fieldSelector=type%21%3Dhelm.sh/release.v1")
         return (try? await find(among: pods, using: ["ConfigMap": configMaps, "Secret": secrets])) ?? []
@@ -56,7 +56,7 @@ package actor OutdatedPods {
         return lines
     }
 
-    /// A ConfigMap with an owner is a controller's own, but an edit reaches a Secret through its owner.
+    /// Hashes a namespace's settings; an owned ConfigMap is a controller's state and is skipped, but an owned Secret is not.
     private static func hashes(of settings: [String: [Settings]], in namespace: String?) -> [String: Int] {
         var hashes: [String: Int] = [:]
         for (kind, objects) in settings {

@@ -34,7 +34,7 @@ struct Pod: Decodable {
     struct Problem {
         /// What the pod is, such as `in a crash loop`.
         let state: String
-        /// What follows that, such as ` (CrashLoopBackOff, exit 1, 4 restarts)`.
+        /// The details that follow the state, such as ` (CrashLoopBackOff, exit 1, 4 restarts)`.
         var detail = ""
         var restarts = 0
     }
@@ -72,7 +72,7 @@ struct Pod: Decodable {
         }
         let reason = container?.state?.waiting?.reason ?? container?.state?.terminated?.reason
         let restarts = container?.restartCount ?? 0
-        // Kubernetes says Unknown of a container that ended with its machine.
+        // The reason `Unknown` means that the container ended because its machine went down, which is no crash.
         if let end = container?.state?.terminated ?? container?.lastState?.terminated,
             let exit = end.exitCode,
             end.reason?.contains("Unknown") != true

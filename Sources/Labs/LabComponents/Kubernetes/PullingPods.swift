@@ -2,11 +2,11 @@ package import DrillEngine
 package import DrillManifest
 import Foundation
 
-/// Finds the pods that ask a registry outside at every start, and so would never start again once the downloads end.
+/// Finds the pods that contact an external registry at every start, and so cannot restart once downloads are blocked.
 package struct PullingPods {
     private let manifest: ProfileManifest
 
-    /// Prints all pods, if this side of the lab can ask for them.
+    /// Prints all pods, if `kubectl` or `k3s kubectl` works where the script runs.
     private static let script = """
         for kubectl in kubectl 'k3s kubectl'; do $kubectl --request-timeout=20s get --raw /api/v1/pods && exit; done
         """

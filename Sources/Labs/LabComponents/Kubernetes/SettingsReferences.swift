@@ -10,7 +10,7 @@ struct SettingsReferences: Decodable {
         let secretName: String?
     }
 
-    /// Such as `ConfigMap pgbouncer`.
+    /// Each reference as kind and name, such as `ConfigMap pgbouncer`.
     private(set) var names: Set<String> = []
 
     init(from decoder: any Decoder) throws {

@@ -11,7 +11,7 @@ struct InjectedDamage: Codable {
     let address: String?
     /// The damaged block, as `chain.py` describes it.
     let block: String
-    /// By the machine's clock.
+    /// When the damage was done, by the machine's clock.
     let time: Date
 
     /// All that was injected into a volume in a sandbox, the earliest first.
@@ -29,7 +29,7 @@ struct InjectedDamage: Codable {
         return try file.exists() ? JSONDecoder().decode([Self].self, from: Data(file.text().utf8)) : []
     }
 
-    /// Kept with the sandbox, since one action serves many sandboxes and other components read it.
+    /// The record is a file in the sandbox's folder, since many sandboxes share one action and other components read it.
     private static func file(in testbed: Testbed) -> SharedPath {
         SharedPath("\(testbed.sandbox.folder)/longhorn-damage.json")
     }

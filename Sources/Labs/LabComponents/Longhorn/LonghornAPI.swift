@@ -8,7 +8,7 @@ struct LonghornAPI {
 
     init(_ keys: YAMLMapping) throws { namespace = try keys["namespace"]?.string() ?? "longhorn-system" }
 
-    /// A volume as a manifest names it: by its claim too, since Kubernetes makes up most volumes' names.
+    /// Decodes a volume's name or its `NAMESPACE/CLAIM`; claims are allowed because most volumes have generated names.
     static func reference(_ node: YAMLNode) throws -> String {
         try node.string(
             matching: /(?:[a-z0-9][a-z0-9-]*\/)?[a-z0-9][a-z0-9.-]*/,

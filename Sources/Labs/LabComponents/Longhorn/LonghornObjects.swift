@@ -2,7 +2,7 @@ import Foundation
 
 /// The fields of Longhorn's objects (`longhorn.io/v1beta2`) that the components read.
 ///
-/// Longhorn writes an empty text for a time that has not come, and a new object has no status.
+/// Longhorn writes an empty string for a timestamp that is not set, and a new object has no status.
 enum Longhorn {
     struct Volume: Decodable {
         struct Spec: Decodable {
@@ -25,7 +25,7 @@ enum Longhorn {
         struct Spec: Decodable {
             let volumeName: String
             let nodeID: String?
-            /// A volume has a second engine while it migrates.
+            /// Whether this is the engine in use; a volume has a second engine while it migrates.
             let active: Bool?
         }
         struct Status: Decodable { let replicaModeMap: [String: String]? }
@@ -86,7 +86,7 @@ enum Longhorn {
         let spec: Spec
     }
 
-    /// Kubernetes' own object, in which Longhorn reports what it has done.
+    /// A Kubernetes Event, in which Longhorn reports what it has done.
     struct Event: Decodable {
         struct Subject: Decodable { let name: String? }
         let involvedObject: Subject
@@ -99,7 +99,7 @@ enum Longhorn {
         }
     }
 
-    /// Kubernetes' own object, which ties a claim to a volume of Longhorn.
+    /// A Kubernetes PersistentVolume, which binds a claim to a Longhorn volume.
     struct PersistentVolume: Decodable {
         struct Claim: Decodable { let namespace, name: String }
         struct Source: Decodable { let driver, volumeHandle: String }

@@ -8,7 +8,7 @@ struct LonghornState {
     let replicas: [Longhorn.Replica]
     let persistentVolumes: [Longhorn.PersistentVolume]
 
-    /// Every volume, by its claim if it has one; one whose object is gone counts while a claim is bound to it.
+    /// Every volume, named by its claim if it has one; a bound claim is listed even if its Volume object is gone.
     var references: [String] {
         let bindings = persistentVolumes.compactMap(\.binding)
         let unclaimed = Set(volumes.map(\.metadata.name)).subtracting(bindings.map(\.volume))
@@ -106,7 +106,7 @@ struct LonghornState {
 extension [Longhorn.Snapshot] {
     /// The names of a volume's snapshots that a user or a recurring job made, oldest first.
     ///
-    /// Only these must be the same in all replicas: the head changes, and Longhorn prunes its own in each by itself.
+    /// Only these must be equal in all replicas: the head keeps changing, and each replica prunes its system snapshots.
     func comparable(of volume: String) throws -> [String] {
         let found = filter {
             $0.spec.volume == volume && $0.metadata.deletionTimestamp == nil && $0.status?.userCreated == true

@@ -10,9 +10,9 @@ struct ReplicaCorruption: Action, Component {
 
     private let api: LonghornAPI
     private let volume: String
-    /// Nil for the first that has a replica.
+    /// The machine whose replica is damaged; nil for the first machine that has one.
     private let machine: String?
-    /// Nil for the newest that the volume still reads from.
+    /// The snapshot to damage; nil for the newest that the volume still reads from.
     private let snapshot: String?
 
     init(_ keys: YAMLMapping, _ components: Components) throws {

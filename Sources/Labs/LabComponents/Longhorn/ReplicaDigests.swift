@@ -1,6 +1,6 @@
 import DrillEngine
 
-/// What a volume shows at its snapshots, as a digest for each of its replicas.
+/// For each replica of a volume, a digest of the volume's content at each snapshot.
 struct ReplicaDigests {
     let snapshots: [String]
     /// By replica and then by snapshot; an image that is missing has no entry.

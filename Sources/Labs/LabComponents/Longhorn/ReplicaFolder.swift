@@ -34,7 +34,7 @@ struct ReplicaFolder: Hashable, CustomStringConvertible {
         try await testbed.run(["test", "-s", "\(path)/volume.meta"], on: machine(in: testbed)).exit == 0
     }
 
-    /// The digest of what the volume shows at each of these snapshots whose images are here.
+    /// The digest of the volume's content at each of these snapshots, except those whose images are missing here.
     func digests(of snapshots: [String], in testbed: Testbed) async throws -> [String: String] {
         let words = try await run(ReplicaChain.digest(snapshots, in: path), in: testbed)
         guard words.count == snapshots.count else { throw NotYet("\(self) could not be read") }

@@ -3,7 +3,7 @@ import Machines
 
 /// The engines and replicas that have a process on their node now.
 ///
-/// Longhorn's objects keep their last status through a power cut, and say `running` until it has noticed.
+/// Longhorn's objects keep their last status through a power cut, and say `running` until Longhorn notices.
 struct RunningInstances {
     /// The names of their objects, by node.
     var names: [String: Set<String>]
@@ -20,7 +20,7 @@ struct RunningInstances {
 
     /// The instances in what ``listing`` printed.
     ///
-    /// Longhorn's clients name an instance too, also one that is gone, so the subcommand counts.
+    /// Longhorn's client commands also name instances, even dead ones, so only `controller` and `replica` processes count.
     static func names(in listing: String) -> Set<String> {
         let kinds = [("controller", "--engine-instance-name"), ("replica", "--replica-instance-name")]
         let found = listing.split(separator: "\n").flatMap { line in

@@ -4,8 +4,8 @@ import StrictYAML
 
 /// `longhorn.delete-objects`: Longhorn forgets a volume, as after a reinstall, and the replicas' folders stay.
 ///
-/// Longhorn erases a replica's folder while its finalizer holds up the deletion, so the finalizers go first. Its
-/// mutating webhook would put them back, and is taken away for that long.
+/// Longhorn erases a replica's folder while its finalizer delays the deletion, so the finalizers are removed first.
+/// Longhorn's mutating webhook would add them again, so it is removed until the objects are gone.
 package struct VolumeObjectsDeletion: Action, Component {
     static let keys = ["volume", "namespace"]
 
@@ -58,7 +58,7 @@ package struct VolumeObjectsDeletion: Action, Component {
         }
     }
 
-    /// Takes the next step, and returns only once no object is left; nothing is deleted while any has a finalizer.
+    /// Removes the finalizers, or deletes the objects once none has a finalizer; throws `NotYet` until no object is left.
     private func deleteObjects(of volume: String, in testbed: Testbed) async throws {
         var all: [String] = []
         var finalized: [String] = []

@@ -8,9 +8,9 @@ struct VolumesHealthy: Probe, Component {
     static let keys = ["volumes", "replicas", "namespace"]
 
     private let api: LonghornAPI
-    /// Nil for all.
+    /// The volumes to check; nil for all.
     private let volumes: [String]?
-    /// Lowering a volume's own number of replicas makes it `healthy` too.
+    /// The fewest replicas allowed, because lowering a volume's `numberOfReplicas` would also make it `healthy`.
     private let minimum: Int
 
     init(_ keys: YAMLMapping, _ components: Components) throws {
@@ -43,7 +43,7 @@ struct VolumesHealthy: Probe, Component {
         return seen
     }
 
-    /// What the objects alone say.
+    /// Checks the volumes by Longhorn's objects alone, without looking for processes.
     func judge(_ state: LonghornState) throws -> String {
         var healthy: [String] = []
         var problems: [String] = []

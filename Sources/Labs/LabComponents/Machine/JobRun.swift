@@ -23,7 +23,7 @@ package struct JobRun: Action, Component {
 
     package var summary: String { "the job `\(job)`" }
 
-    /// The script that starts a job of a machine, or without one lists them all.
+    /// The script that starts a job on a machine; with nil, it lists all jobs.
     package static func script(starting job: String?) -> String {
         let loader = """
             import sys, types
@@ -33,7 +33,7 @@ package struct JobRun: Action, Component {
             exec(sys.argv.pop(1))
             """
         let sources = [Python.Components.cron, Python.Components.timers, Python.Components.jobs]
-        // A job may look for a running copy of itself among the arguments of all processes, and must not find its name.
+        // Pass the name in a variable: a job that searches all command lines for a running copy of itself must not find it.
         return "JOB=\((job ?? "").asShellWord) exec python3 -IS -c "
             + ([loader] + sources).map(\.asShellWord).joined(separator: " ")
     }

@@ -30,7 +30,7 @@ package struct PowerCutAction: Action, Component {
         Set((losesUnflushed ? [.volatileDisk] : []) + (clockLag == nil ? [] : [.ownClock]))
     }
 
-    /// What sees it in a case without a `confirm`.
+    /// The probe that confirms the power cut in a case that has no `confirm` of its own.
     package var usualConfirmation: ConfirmProbe {
         ConfirmProbe(probe: MachineUnreachable(machines: machines), within: .seconds(60), readsHistory: false)
     }

@@ -14,7 +14,7 @@ struct RunningContainers: Decodable {
     }
 
     let containers: [Container]
-    /// Why runtimes that are installed gave no answer; a machine may well have one that is switched off.
+    /// The errors of installed runtimes that did not answer, which is normal for a runtime that is switched off.
     let errors: [String]
 
     /// What runs, for a message.
@@ -34,7 +34,7 @@ struct RunningContainers: Decodable {
         }
     }
 
-    /// Only names leave the machine, since a container's description holds its environment.
+    /// Lists only the containers' names and process ids, because a full description would include their environment.
     private static let script = Python.Components.containers
 }
 

@@ -9,11 +9,11 @@ package struct Timetable: Decodable, Sendable {
         case cron, kubernetes
     }
 
-    /// As in `cron_times.py` and `timers.py`.
+    /// The number of days in the three years; it must match `cron_times.py` and `timers.py`.
     private static let dayCount = 3 * 365
     private static let minutesPerDay = 24 * 60
 
-    /// Counted from the first day of those years.
+    /// The days on which the schedule fires, counted from the first day of the three years.
     let days: Set<Int>
     /// The minutes since midnight at which it fires on each of those days.
     let minutes: [Int]

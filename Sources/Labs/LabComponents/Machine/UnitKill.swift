@@ -18,7 +18,7 @@ struct UnitKill: Action, Component {
     var summary: String { "\(unit) killed" }
     var target: String { machines.joined(separator: ", ") }
 
-    /// Prints the unit's processes, and fails if it has none, as `systemctl kill` would not.
+    /// Prints the unit's processes, and fails if it has none; `systemctl kill` would succeed in that case.
     private static let list = #"""
         show() { systemctl show --value --property="$1" "$0"; }
         [ "$(show LoadState)" != not-found ] || { echo "there is no such unit" >&2; exit 1; }

@@ -10,7 +10,7 @@ struct MemoryLimit: Action, Component {
     private enum Subject {
         /// Its limit stays, also after a reboot.
         case unit(String)
-        /// Its limit is on its cgroup, which it loses when it is started again.
+        /// Its limit is set on its cgroup, and so is lost when the container restarts.
         case container(String, pod: String?)
     }
 
@@ -70,7 +70,7 @@ struct MemoryLimit: Action, Component {
         }
     }
 
-    /// The topmost cgroups count the kills below them, also those in a cgroup that is gone.
+    /// Sums the OOM kills of the topmost cgroups, whose counts include all cgroups below them, even deleted ones.
     private static let countKills =
         "awk '$1 == \"oom_kill\" { sum += $2 } END { print sum + 0 }' /sys/fs/cgroup/*/memory.events"
 

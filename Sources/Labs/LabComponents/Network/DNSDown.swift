@@ -2,7 +2,7 @@ import DrillEngine
 import Machines
 import StrictYAML
 
-/// `dns.down`: no question to port 53 is answered for a machine, its containers or its pods, whoever would answer it.
+/// `dns.down`: drops all DNS queries of a machine, its containers and its pods, whichever server they ask.
 struct DNSDown: PacketDrop {
     static let keys = ["target", "ends"]
 
@@ -17,7 +17,7 @@ struct DNSDown: PacketDrop {
     var summary: String { "DNS down" }
     var target: String { machines.joined(separator: ", ") }
 
-    /// Questions that come in from other machines are still answered.
+    /// Queries that come in from other machines are still answered.
     func rules(in sandbox: Sandbox) -> [String: [String]] {
         let rules = ["OUTPUT", "PREROUTING ! -i eth0"].flatMap { chain in
             ["udp", "tcp"].map { "\(chain) -p \($0) --dport 53" }
@@ -25,8 +25,7 @@ struct DNSDown: PacketDrop {
         return machines.reduce(into: [:]) { $0[$1] = rules }
     }
 
-    /// Prints whether a connection to the machine's own port 53 gets a reply, which it does without any resolver too:
-    /// a refusal.
+    /// Prints `reply` unless a connection to the machine's own port 53 times out; a refusal counts as a reply.
     private static let knock =
         #"timeout "$0" bash -c ': </dev/tcp/127.0.0.1/53' 2>/dev/null; [ $? = 124 ] || echo reply"#
 

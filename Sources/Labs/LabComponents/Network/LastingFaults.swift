@@ -23,12 +23,12 @@ package actor LastingFaults {
         guard let fault = action as? any NetworkFault, let ending = fault.ending else { return }
         let end: ContinuousClock.Instant? = if case .after(let time) = ending { .now + time } else { nil }
         let keeper = Task {
-            // Commands have tasks of their own: one that is cancelled might still take effect after the next.
+            // Each command runs in its own task, which is never cancelled: a cancelled one might take effect after the next.
             while testbed.sandbox.namespace.isOpen {
                 let next = ContinuousClock.now + .seconds(testbed.slowdown)
                 try? await Task.sleep(until: min(next, end ?? next))
                 guard !Task.isCancelled, end.map({ .now < $0 }) ?? true else { break }
-                // The machine may be off just now.
+                // Ignore a failure: the machine may be off just now.
                 _ = await Task { try await fault.perform(in: testbed) }.result
             }
             // If this fails on a machine that runs, the fault's `confirm` says that it is still there.
@@ -37,7 +37,7 @@ package actor LastingFaults {
         kept.append(Kept(fault: fault, keeper: keeper))
     }
 
-    /// Ends those that wait for a person, and names them.
+    /// Ends the faults with `ends: manual`, and returns their descriptions.
     package func repair() async -> [String] {
         let manual = kept.filter { $0.fault.ending == .manual }
         for one in manual {
@@ -48,10 +48,10 @@ package actor LastingFaults {
         return manual.map(\.words)
     }
 
-    /// Waits for those that end by themselves, and for a person who has this long to end the others.
+    /// Waits for the faults that end by themselves, and gives a person the time `person` to end the others.
     ///
-    /// - Returns: Whether that took time.
-    /// - Throws: `DrillEnding` if one is left.
+    /// - Returns: Whether it had to wait.
+    /// - Throws: `DrillEnding` if a fault is left.
     package func awaitEnd(person: Duration?) async throws -> Bool {
         let began = ContinuousClock.now
         for one in kept where one.fault.ending != .manual {

@@ -8,15 +8,15 @@ protocol NetworkFault: Action, Component {
     /// How it ends if its cause is out of the runbook's reach; nil if the runbook undoes it.
     var ending: FaultEnding? { get }
 
-    /// Takes it away. Like ``Action/perform(in:)``, this changes nothing if it is done again.
+    /// Removes the fault; like ``Action/perform(in:)``, this changes nothing if it is done again.
     func undo(in testbed: Testbed) async throws
 }
 
-/// The value of `ends`.
+/// How a lasting fault ends: the value of the manifest's key `ends`.
 enum FaultEnding: Sendable, Equatable {
     /// By a manual step that `does: bring-back`.
     case manual
-    /// By itself, so long after it was injected.
+    /// By itself, this long after it was injected.
     case after(Duration)
 
     init?(_ keys: YAMLMapping) throws {
@@ -31,7 +31,7 @@ enum FaultEnding: Sendable, Equatable {
     }
 }
 
-/// A network fault that is rules in the iptables table `raw`, which sees a packet before any other rule does.
+/// A network fault that consists of rules in the iptables table `raw`, which sees a packet before any other table.
 protocol PacketDrop: NetworkFault {
     /// What is dropped, by machine: a chain and its matches.
     func rules(in sandbox: Sandbox) throws -> [String: [String]]
@@ -59,7 +59,7 @@ extension PacketDrop {
 extension Testbed {
     /// How many pings from a machine get no answer.
     ///
-    /// - Parameter address: Whom it asks; by default the operator's side, which has no firewall.
+    /// - Parameter address: The address to ping; by default the operator's side, which has no firewall.
     func lostPings(
         of count: Int, from machine: String, to address: String = "\(LabPlan.subnet).254",
         options: [String] = []

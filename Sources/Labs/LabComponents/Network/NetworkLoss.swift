@@ -24,9 +24,9 @@ struct NetworkLoss: PacketDrop {
         return machines.reduce(into: [:]) { $0[$1] = [rule] }
     }
 
-    /// So many pings are sent that 40 should be lost.
+    /// Sends enough pings that 40 should be lost, and confirms the fault if at least 10 are.
     ///
-    /// Fewer than 10 are lost once in a hundred million tries, and a slow machine misses only its last few answers.
+    /// The fault loses fewer than 10 once in a hundred million tries, and a slow machine alone loses only its last few.
     var confirmations: [ConfirmProbe] {
         machines.map { machine in
             .own("pings from \(machine)") { testbed in

@@ -6,7 +6,7 @@ import StrictYAML
 struct NetworkMTU: NetworkFault {
     static let keys = ["target", "mtu", "ends"]
 
-    /// That of the sandbox's network.
+    /// The MTU of the sandbox's network.
     private static let usual = 1500
     /// The headers of IP and ICMP, which `ping -s` does not count.
     private static let headers = 28

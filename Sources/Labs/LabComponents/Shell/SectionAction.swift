@@ -23,7 +23,7 @@ package struct SectionAction: Action, Component {
         runbook = file
         title = try node.string()
         timeout = try keys["timeout"]?.duration() ?? .seconds(300)
-        // A runbook that cannot be read has findings of its own.
+        // Ignore a runbook that cannot be read, since that is reported elsewhere.
         if !file.settings.isBorrowed, let text = try? file.read(),
             text.sections(titled: title, drill: title).isEmpty
         {

@@ -42,7 +42,7 @@ package struct ShellCommand: Action, Probe, Provisioner, Component {
         return output.stdout
     }
 
-    /// Runs it; a non-zero exit is a result.
+    /// Runs the command; a non-zero exit status is returned and not thrown.
     package func run(in testbed: Testbed, timeout usual: Duration) async throws -> Testbed.Output {
         do {
             return try await testbed.run(
@@ -66,7 +66,7 @@ package struct ShellCommand: Action, Probe, Provisioner, Component {
         let output = try await run(in: testbed, timeout: .seconds(600))
         guard output.exit != 0 else { return }
         let secrets = (try? Redactor(SecretStore(folder: testbed.sandbox.safe).secrets())) ?? .none
-        // Programs such as OpenTofu name the file and the line some lines before their last.
+        // Show the last ten lines: programs such as OpenTofu name the file and line some lines before the end.
         let lines = secrets.redact(output.stderr).split(whereSeparator: \.isNewline).suffix(10)
         let details = lines.count > 1 ? lines.map { "\n\($0.shortened(to: 300))" }.joined() : ""
         let units = await secrets.redact(testbed.failedUnits())

@@ -26,7 +26,7 @@ package struct DataDeletion: Action, Component {
             .own("the store's records") { testbed in
                 let records = try await store.run(store.readAll, in: testbed)
                 guard records.stdout.isEmpty else { throw NotYet("the store's records can still be read") }
-                // psql's last line only points at a place in the query.
+                // Prefer the ERROR line, because psql's last line only points at a place in the query.
                 let error = records.stderr.firstMatch(of: /ERROR.*/).map { String($0.0) }
                 return error ?? records.lastLine ?? "no record is left"
             }

@@ -1,6 +1,6 @@
 import LabInfrastructure
 
-/// The scripts about the user's own tables in a store's database, which print nothing unless that is PostgreSQL.
+/// Scripts that inspect the user's own tables in a store's database; they print nothing unless it is PostgreSQL.
 extension MachineStore {
     /// Prints `table`, an id and the number of full reads, with tabs between them, for each table that has had rows.
     package var tableScans: String { ask("SELECT 'table', relid, seq_scan \(Self.filledTables);") }

@@ -85,7 +85,7 @@ package struct MachineStore: Sendable, Equatable {
     /// The machine that runs ``script(_:)``; nil for the operator's side.
     package var machine: String? { if case .machine(let name) = place { name } else { nil } }
 
-    /// One of its scripts as ``machine`` runs it; its arguments and its input are passed on.
+    /// Wraps one of the store's scripts so that it can run on ``machine``; its arguments and its input are passed on.
     package func script(_ script: String) -> String {
         guard case .claim(let text) = place else { return script }
         let claim = ObjectName(text)
@@ -98,9 +98,9 @@ package struct MachineStore: Sendable, Equatable {
             """#
     }
 
-    /// The command that runs a script as root on a machine, with this script's arguments.
+    /// The command that runs a script as root on a machine, and passes on the calling script's arguments.
     static func ssh(to machine: String, as user: String, _ script: String) -> String {
-        // A client stays outside the machine, so that it sees an outage of the network as users do.
+        // Connect by SSH from outside the machine, so that the client sees a network outage as users do.
         let options = [
             "IdentityFile=/safe/\(OperatorSide.ssh)/id_ed25519",
             "UserKnownHostsFile=/safe/\(OperatorSide.ssh)/known_hosts",
@@ -123,7 +123,7 @@ package struct MachineStore: Sendable, Equatable {
 
     /// Makes the table or the file.
     ///
-    /// A write never does, because it would then get in the way of a restore.
+    /// A write never creates it, because a new table or file would get in the way of a restore.
     package var prepare: String {
         let table = "CREATE TABLE IF NOT EXISTS drill_ledger (number integer, content text);"
         switch kind {
@@ -194,11 +194,11 @@ package struct MachineStore: Sendable, Equatable {
         return kind == .postgres ? "\(client) <<<\(sql.asShellWord)" : deletion
     }
 
-    /// An emptied Redis must take no record, as a database without its table does.
+    /// Writes only if the key from ``prepare`` exists, so that an emptied Redis refuses records as a dropped table does.
     private static let writeIfPrepared =
         #"assert(redis.call("get", "drill_ledger_ready"), "emptied") redis.call("hset", "drill_ledger", ARGV[1], ARGV[2])"#
 
-    /// Bitnami's charts switch `FLUSHALL` off.
+    /// Deletes the keys one by one, because Bitnami's charts disable `FLUSHALL`.
     private static let deleteKeys = #"""
         for number in redis.call("info", "keyspace"):gmatch("db(%d+):") do
             redis.call("select", number)
@@ -211,7 +211,7 @@ package struct MachineStore: Sendable, Equatable {
             WHERE schemaname !~ '^(pg_|information_schema)' \gexec
         """#
 
-    /// Gives the table the owner of most others, so that whoever dumps and restores those can do the same with it.
+    /// Gives the table the same owner as most other tables, so that whoever dumps and restores those can include it.
     private static let handOver = #"""
         GRANT SELECT ON drill_ledger TO PUBLIC;
         SELECT format('ALTER TABLE drill_ledger OWNER TO %I', coalesce(
@@ -222,7 +222,7 @@ package struct MachineStore: Sendable, Equatable {
 
     private var file: String { word("path") + "/drill-ledger.txt" }
 
-    /// A folder without a `path` is all of its claim.
+    /// A setting as a shell word; the default is `.`, so that a folder without a `path` is its whole claim.
     private func word(_ key: String) -> String { settings[key, default: "."].asShellWord }
 
     private func option(_ flag: String, _ key: String) -> String {
@@ -243,7 +243,7 @@ package struct MachineStore: Sendable, Equatable {
         return container ?? (kind == .postgres ? "cd /; runuser -u postgres -- " : "")
     }
 
-    /// Defines `setting NAME...`, which prints the first that is set, as a variable or as the file in `NAME_FILE`.
+    /// Defines `setting NAME...`, which prints the first NAME that has a value, in `$NAME` or in the file `$NAME_FILE`.
     private static let setting = #"""
         setting() {
             for name; do

@@ -87,7 +87,7 @@ extension StoreClientPlan {
 
     /// A client that stays with the primary until a write fails there, and then looks for it again.
     ///
-    /// Replicas are asked first, since an old primary that has just booted also takes itself for one.
+    /// Replicas are asked first, because an old primary that has just booted also claims to be the primary.
     private static func client(following store: MachineStore, preparedIf mark: String, user: String) -> Client
     {
         let remote = { (script: String) in MachineStore.ssh(to: #""$machine""#, as: user, script) }
@@ -97,7 +97,7 @@ extension StoreClientPlan {
                 ! timeout --foreground 3 \(remote(store.isPrimary)) </dev/null &>/dev/null || break
             done
             """
-        // MariaDB lets root write to a replica.
+        // Check before each write, because MariaDB lets root write to a replica.
         let check = store.kind == .mariadb ? "\(store.isPrimary); " : ""
         let write = """
             machine=$(cat \(mark).primary 2>/dev/null) || \(search)
@@ -110,7 +110,7 @@ extension StoreClientPlan {
             write: write, readAll: "\(search)\nexec \(remote(store.readAll))", folder: "/profile")
     }
 
-    /// The text for bash of a script's path, or of a `run` or `script` that may be meant for a machine.
+    /// The bash text for a store's command, which is a script's path, or a `run` or `script` with an optional machine.
     private static func command(_ node: YAMLNode, _ components: Components) throws -> String {
         guard node.isMapping else {
             return #"exec bash -euo pipefail \#(try components.files.path(node).asShellWord) "$@""#
@@ -134,7 +134,7 @@ extension MachineStore.Kind {
     /// Nil unless the entry is a one-line store.
     package init?(of entry: YAMLMapping) throws {
         let name = try entry["use"]?.string() ?? ""
-        // Without a place, PostgreSQL is reached over the network.
+        // Without `on` or `pod`, `use: postgres` is the client that connects over the network.
         guard name != "postgres" || entry["on"] != nil || entry["pod"] != nil else { return nil }
         self.init(rawValue: name)
     }

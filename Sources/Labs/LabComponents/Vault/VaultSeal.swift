@@ -18,7 +18,7 @@ struct VaultSeal: Action, Component {
         [ConfirmProbe(probe: VaultSealed(address: nil), within: .seconds(60), readsHistory: false)]
     }
 
-    /// The file has a token, or what `vault operator init -format=json` has printed.
+    /// Seals Vault; the token file has either a bare token or the output of `vault operator init -format=json`.
     private static let script = #"""
         token=$(jq -er .root_token "$0" 2>/dev/null || cat "$0")
         curl -sS --fail-with-body -X PUT --header @- "${VAULT_ADDR:?}/v1/sys/seal" <<<"X-Vault-Token: $token"

@@ -2,7 +2,7 @@ import Boundary
 import DrillManifest
 import Foundation
 
-/// A profile's `ansible.cfg`, and the variables by which it works in a sandbox unchanged.
+/// A profile's `ansible.cfg`, and the environment variables that make it work in a sandbox without being edited.
 package struct AnsibleConfiguration: Sendable {
     private let path: String
     private let text: String?
@@ -15,7 +15,7 @@ package struct AnsibleConfiguration: Sendable {
 
     /// The value of a setting, in whichever section.
     ///
-    /// As for Ansible, capitals in its name do not matter.
+    /// As in Ansible, the name is not case-sensitive.
     package subscript(key: String) -> String? {
         (text ?? "").split(whereSeparator: \.isNewline).filter { $0.lowercased().hasPrefix(key) }
             .compactMap { $0.wholeMatch(of: /(\w+)\s*[=:]\s*(.*?)(?:\s+;.*)?\s*/) }
@@ -25,7 +25,7 @@ package struct AnsibleConfiguration: Sendable {
     /// The variables for a sandbox that has the profile's files in the folder `lab`.
     package func environment(lab: String) -> [String: String] {
         let base = URL(filePath: "\(lab)/\(path)").deletingLastPathComponent().path
-        // A variable replaces the configuration's list, so it has to repeat it.
+        // A variable replaces the list in the configuration, so it must include that list's folders.
         func searchPath(_ own: String?, then more: [String]) -> String {
             let folders = (own ?? "").split(separator: ":").map { folder in
                 folder.first.map { "/~$".contains($0) } == true ? String(folder) : "\(base)/\(folder)"
@@ -37,20 +37,20 @@ package struct AnsibleConfiguration: Sendable {
                 self["collections_path"] ?? self["collections_paths"],
                 then: ["/collections", "\(AnsibleSetup.inside)/collections"]),
             "ANSIBLE_ROLES_PATH": searchPath(self["roles_path"], then: ["\(AnsibleSetup.inside)/roles"]),
-            // Nobody is there to ask, and another callback may need a library that the sandbox lacks.
+            // Nobody is there to type a password, and another callback may need a library that the sandbox lacks.
             "ANSIBLE_ASK_PASS": "no", "ANSIBLE_BECOME_ASK_PASS": "no", "ANSIBLE_ASK_VAULT_PASS": "no",
             "ANSIBLE_STDOUT_CALLBACK": "default", "ANSIBLE_FORCE_COLOR": "no",
         ]
         if text != nil { values["ANSIBLE_CONFIG"] = "\(lab)/\(path)" }
-        // Ansible refuses to start without the file. Nothing is decrypted, so any text will do.
+        // Ansible refuses to start without a password file. Nothing is decrypted, so any file will do.
         if self["vault_password_file"] != nil { values["ANSIBLE_VAULT_PASSWORD_FILE"] = "/etc/drill-sandbox" }
-        // The machines are reached directly and by SSH, however production is.
+        // Reach the machines directly by SSH, even if production uses another transport or a jump host.
         if self["transport"] != nil { values["ANSIBLE_TRANSPORT"] = "ssh" }
         for key in ["ssh_args", "ssh_common_args", "ssh_extra_args"]
         where self[key]?.contains(/(?i)proxy|(^| )-[FJ]/) == true {
             values["ANSIBLE_\(key.uppercased())"] = "-o ControlPersist=60s"
         }
-        // The key of SOPS stays outside as well.
+        // Switch off the SOPS plugin, because its key never enters a sandbox either.
         if self["vars_plugins_enabled"]?.contains("sops") == true {
             values["ANSIBLE_VARS_ENABLED"] = "host_group_vars"
         }

@@ -4,7 +4,7 @@ import StrictYAML
 
 /// Finds what is wrong with the text of the files that Ansible reads.
 ///
-/// Ansible blames the inventory or the playbook for a mistake in any of them, and takes a no-break space for a letter.
+/// Ansible itself blames the inventory or playbook for a mistake in any file, and reads a no-break space as a letter.
 package struct AnsibleFiles {
     package let folder: String
     /// All files below the folder, as far as they are known.
@@ -27,7 +27,7 @@ package struct AnsibleFiles {
         }
     }
 
-    /// The same for a file under `vars`, which must also be a mapping.
+    /// The first mistake in a file under `vars`, which must also be a mapping.
     package func mistake(inValues path: String) -> String? {
         guard let file = read(path), !file.apparentText.hasPrefix("$ANSIBLE_VAULT;") else { return nil }
         if let mistake = file.yamlMistake { return mistake.description }
@@ -44,7 +44,7 @@ package struct AnsibleFiles {
         return paths.filter { $0.isInside(prefix + "group_vars") || $0.isInside(prefix + "host_vars") }
     }
 
-    /// An error of `ansible-inventory`, with the file that has caused it in the place of the inventory.
+    /// Rewrites an error of `ansible-inventory` to name the file that has the mistake, instead of the inventory.
     package func cause(of error: DrillError, among files: [String], configuration: String?) -> DrillError {
         if let configuration, error.lastSeen?.contains(/config(uration)? file|configparser/) == true {
             return mistakes(in: [configuration]).first.map { DrillError($0) }

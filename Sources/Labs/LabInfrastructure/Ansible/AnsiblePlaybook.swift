@@ -17,11 +17,11 @@ package struct AnsiblePlaybook: Provisioner {
 
     /// The name of the sandbox's log with the output of all playbooks, without secrets.
     package static let fullLog = "plays"
-    /// Only for a play that hangs: one that installs a cluster may rightly wait for more than an hour in all.
+    /// This limit is only for a play that hangs: a play that installs a cluster may need more than an hour.
     private static let timeout = Duration.seconds(4 * 3600)
-    /// The output of the one that runs, in the operator's home.
+    /// The file in the operator's home with the output of the running playbook.
     private static let log = ".ansible.log"
-    /// The file of its ``PlaybookResults``, in the same place.
+    /// The file in the operator's home with the running playbook's ``PlaybookResults``.
     private static let results = ".ansible-results.json"
 
     /// One for each playbook of an `ansible` step, in their order.
@@ -40,7 +40,7 @@ package struct AnsiblePlaybook: Provisioner {
 
     /// The options that give a playbook its stand-ins.
     static func options(withVariablesIn paths: [String], of files: ProfileFiles) -> [String] {
-        // Variables beside a playbook outrank the inventory's, and may name production's port.
+        // Force port 22: variables beside a playbook override the inventory's, and may name production's port.
         paths.map { "--extra-vars=@\($0)" }
             + (files.tree == nil ? [] : ["--extra-vars=ansible_port=22 ansible_ssh_port=22"])
     }
@@ -67,7 +67,7 @@ package struct AnsiblePlaybook: Provisioner {
     /// The options that leave tasks out by their tags.
     var skipping: [String] { options.filter { $0.hasPrefix("--skip-tags") } }
 
-    /// Its playbook with its tags, since two steps may run parts of one.
+    /// The playbook's path with its tag options, since two steps may run different parts of one playbook.
     package var title: String {
         ([playbook] + options.filter { !$0.hasPrefix("--extra-vars") }).joined(separator: " ")
     }
@@ -137,7 +137,7 @@ package struct AnsiblePlaybook: Provisioner {
         return (output.exit, (try? log.text()) ?? output.stderr, try? results.data())
     }
 
-    /// What to do about an error; some are no mistake of the play, but the sandbox's difference from a server.
+    /// What to do about an error, which may come from a difference between sandbox and server instead of from the play.
     static func remedy(for error: String, hasFailedUnits: Bool = false) -> String {
         TaskObstacle(shownBy: error)?.remedy
             ?? (hasFailedUnits

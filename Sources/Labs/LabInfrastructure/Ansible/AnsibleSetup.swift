@@ -10,7 +10,7 @@ package struct AnsibleSetup: Sendable {
     private let files: String
     private let collections: [OwnCollection]
 
-    /// Where the operator finds what was installed for him.
+    /// The path at which the operator sees this installation.
     package static let inside = "/ansible"
     /// Where the operator finds the profile's files.
     package static let lab = "/home/operator/lab"
@@ -42,7 +42,7 @@ package struct AnsibleSetup: Sendable {
         try HostFiles.makePrivateFolder(target)
         if !entry.packages.isEmpty {
             try await progress.step("install \(entry.packages.joined(separator: ", ")) with pip") {
-                // A sandbox has this Python, whichever one comes first on the user's PATH.
+                // Use /usr/bin/python3, which is the Python that a sandbox has, and not the first one on the user's PATH.
                 try await Installer.run(
                     ["/usr/bin/python3", "-m", "pip", "install", "--quiet", "--target", python]
                         + entry.packages,
@@ -51,7 +51,7 @@ package struct AnsibleSetup: Sendable {
             }
         }
         func install(_ what: String, from file: URL, namedIn source: String) async throws {
-            // The repository's own configuration could name plugins, and a script that prints a password.
+            // Use an empty configuration: the repository's own could make this host run plugins or a password script.
             try HostFiles.write("", to: "\(staging.folder)/ansible.cfg")
             let command = [
                 "env", "--chdir", file.deletingLastPathComponent().path, "PYTHONPATH=\(python)",
@@ -81,7 +81,7 @@ package struct AnsibleSetup: Sendable {
         try staging.keep("ansible", as: folder(in: cache))
     }
 
-    /// The variables that make Ansible use all this, for a profile whose files are in the folder `lab`.
+    /// The variables that make Ansible use this installation, for a profile whose files are in the folder `lab`.
     func environment(lab: String) -> [String: String] {
         var values = AnsibleConfiguration(entry.configuration, in: files).environment(lab: lab)
         if !entry.packages.isEmpty {

@@ -3,11 +3,11 @@ import DrillEngine
 import Foundation
 package import Machines
 
-/// The paths that tasks have installed on a lab's machines; such files are settings, wherever they lie.
+/// The paths that tasks have installed on a lab's machines; such files count as settings and not as data, in any folder.
 package struct InstalledFiles {
-    /// Their list in the secret store, the one folder that every checkpoint has as plain files.
+    /// The list's file name in the secret store, which is the only folder that every checkpoint keeps as plain files.
     static let fileName = ".installed-files"
-    /// A file system's clock is coarser than Ansible's.
+    /// A tolerance in seconds, because a file system's clock is coarser than Ansible's.
     private static let slack = 0.05
 
     private let ofCheckpoint: SharedPath, ofSandbox: SharedPath
@@ -17,10 +17,10 @@ package struct InstalledFiles {
         ofSandbox = SharedPath(sandbox.log("installed-files"))
     }
 
-    /// Those of the lab's build.
+    /// The paths that were installed when the lab was built.
     package func atBuild() throws -> Set<String> { try Self.read(ofCheckpoint) }
 
-    /// Those of the plays that have run in this sandbox.
+    /// The paths that were installed by plays in this sandbox.
     package func sinceRestore() throws -> Set<String> { try Self.read(ofSandbox) }
 
     /// Adds what a playbook has installed.
@@ -32,7 +32,7 @@ package struct InstalledFiles {
         let script =
             #"find -H -files0-from - -xdev -mindepth 1 -type f -newerct "@$0" -exec stat --printf '%.3W %n\0' {} +"#
         let input = byPath.keys.joined(separator: "\0")
-        // A path may be on another machine, and a play may have switched one off.
+        // Ignore failures: a path may exist only on another machine, and a play may have switched a machine off.
         let listings = try await testbed.sandbox.askEveryMachine { machine in
             (try? await testbed.run(
                 ["sh", "-c", script, "\(Int(first) - 1)"], on: machine.name, input: input,
@@ -50,7 +50,7 @@ package struct InstalledFiles {
         try ofSandbox.replace(with: JSONEncoder().encode(paths.sorted()))
     }
 
-    /// Leaves them for the checkpoint.
+    /// Saves all paths in the secret store, so that the checkpoint has them.
     package func keep() throws {
         let all = try atBuild().union(sinceRestore())
         if !all.isEmpty { try ofCheckpoint.replace(with: JSONEncoder().encode(all.sorted())) }

@@ -5,16 +5,16 @@ import Foundation
 package struct InstalledPackages {
     /// Their names, sorted and without versions.
     package let names: [String]
-    /// What cannot be told before a run, or is no package's name, each with its place.
+    /// The entries that are known only at run time or are not valid package names, each with its task's place.
     package let unresolved: [String]
     /// The places of the tasks that add a source of packages besides Debian.
     package let otherSources: [String]
-    /// The Python libraries that modules import on a machine and that no task installs, so production has them already.
+    /// Python libraries that modules import on a machine but that no task installs, so production must already have them.
     package let presumed: [String]
     /// Whether a task adds the source that has MySQL's own packages.
     package let hasSourceOfMySQL: Bool
 
-    /// These libraries, by the beginnings of the modules' names.
+    /// The Debian package of the library that modules need, by the prefix of the modules' names.
     private static let libraries = [
         "openssl_": "python3-cryptography", "x509_": "python3-cryptography",
         "postgresql_": "python3-psycopg2",

@@ -9,14 +9,14 @@ package import Machines
 package struct IsolatedAnsible {
     private let namespace: Namespace
     private let root: OperatorRoot
-    /// Where its answers are kept, and all that they depend on besides the command.
+    /// The cache for the output of commands, and a key for everything that the output depends on besides the command.
     private let answers: (cache: Cache, key: CacheKey)?
-    /// The one that a sandbox's Ansible runs with.
+    /// The Python that a sandbox's Ansible runs with.
     package static let python = "/usr/bin/python3"
 
-    /// Runs `body` with such an Ansible; `copy` fills the folder that it is given with the repository's files.
+    /// Runs `body` with an isolated Ansible; `copy` fills the folder that it is given with the repository's files.
     ///
-    /// `collections` are the repository's own, unless `mounts` has an installation, which holds them already.
+    /// `collections` are the repository's own; they are ignored if `mounts` has an installation, which already has them.
     /// With a `cache`, a command that has succeeded with the same files and the same Ansible is not run again.
     package static func with<Value>(
         mounts: [Mount] = [], collections: [OwnCollection] = [], environment: [String: String],
@@ -55,7 +55,7 @@ package struct IsolatedAnsible {
         var key = CacheKey()
         try key.add("files", folder: files)
         try key.add("the host's packages", file: "/var/lib/dpkg/status")
-        // An installation is a cache entry, which is named after what is in it.
+        // A mount's path is enough for the key, because an installation's cache folder is named after its content.
         for mount in mounts { key.add("mount \(mount.target)", string: mount.source) }
         for (name, value) in environment { key.add("variable \(name)", string: value) }
         return key
@@ -88,9 +88,9 @@ package struct IsolatedAnsible {
             whereSeparator: \.isWhitespace
         )
         .joined(separator: " ")
-        // Ansible says this of every inventory in YAML that names no plugin.
+        // Drop the warning that Ansible prints for every YAML inventory that names no plugin.
         .replacing(/\[WARNING\]: [^\[]*no root 'plugin' key[^\[]*/, with: "")
-        // Python ends with the reason. Ansible begins with warnings, and for an inventory they hold the reason.
+        // Python prints the reason last. Ansible prints it after its warnings, but for an inventory in the warnings.
         guard command[0] != Self.python else {
             throw DrillError(failure, lastSeen: String(words.suffix(300)))
         }

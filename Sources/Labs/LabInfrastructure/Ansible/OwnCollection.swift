@@ -24,7 +24,7 @@ package struct OwnCollection: Sendable {
         }
     }
 
-    /// Those that a profile's Ansible finds.
+    /// The repository's own collections that the profile's Ansible can use.
     package static func all(of manifest: ProfileManifest) -> [OwnCollection] {
         manifest.version.findsOwnCollections ? manifest.files.tree.map(all(in:)) ?? [] : []
     }
@@ -38,9 +38,9 @@ package struct OwnCollection: Sendable {
         dependencies = (try? keys["dependencies"]?.stringsByKey()) ?? [:]
     }
 
-    /// Puts it among the collections of an installation, in place of a release of it that was installed there.
+    /// Links the collection into an installation, and replaces a release of it that was installed there.
     ///
-    /// It is a link to the sandbox's copy of the repository, `lab`, so that plays always run the working tree.
+    /// The link points to `lab`, the sandbox's copy of the repository, so that plays always run the working tree.
     package func link(into installation: String, lab: String) throws {
         let link = URL(
             filePath: "\(installation)/collections/ansible_collections/\(name.replacing(".", with: "/"))")

@@ -4,7 +4,7 @@ import Foundation
 
 /// What `read_plays.py` has found in some playbooks.
 ///
-/// A value that only a run can tell still holds its `{{ template }}`.
+/// A value that is known only at run time still holds its `{{ template }}`.
 package struct PlayReading: Decodable {
     /// The major and minor version of the Python that has read them.
     package let python: [Int]
@@ -51,19 +51,19 @@ package struct PlayReading: Decodable {
 
     package struct Play: Decodable {
         package let file: String
-        /// Its pattern of hosts, and whether that can match one.
+        /// The play's `hosts` pattern, and whether it can match any host.
         package let hosts: String
         package let hasHosts: Bool
-        /// Whether one of these is not the operator's own computer.
+        /// Whether it matches a host other than the operator's own computer.
         package let isRemote: Bool
     }
 
     /// A file that could not be read.
     package struct Obstacle: Decodable {
         package enum Kind: String, Decodable {
-            /// What is missing; a source is what a task copies or fills in.
+            /// The kind of file that is missing; a `source` is a file that a task copies, or a template.
             case playbook, role, tasks, variables, source
-            /// It is no YAML, and `name` says why.
+            /// The file is not valid YAML, and `name` says why.
             case broken
         }
 
@@ -71,9 +71,9 @@ package struct PlayReading: Decodable {
         package let line: Int
         package let kind: Kind
         package let name: String
-        /// Where Ansible would look for it; empty if only a run can tell its name.
+        /// The paths at which Ansible would look for the file; empty if its name is known only at run time.
         package let candidates: [String]
-        /// Whether a run needs it under any condition.
+        /// Whether every run needs the file, whatever the conditions.
         package let isCertain: Bool
 
         package var place: String { "\(file):\(line)" }
@@ -85,17 +85,17 @@ package struct PlayReading: Decodable {
 package struct PlayTask: Decodable {
     package let file: String
     package let line: Int
-    /// Its name: filled in, as it is written, and after its role's; empty if it has none.
+    /// The forms of the task's name: rendered, as written, and prefixed with its role; empty if it has no name.
     package let names: [String]
     /// Its module as it is written.
     package let module: String
     /// The collection with that module; empty if ansible-core or the repository has it.
     package let collection: String
-    /// Whether the Ansible that has read it has that module from anywhere.
+    /// Whether the module is available to the Ansible that has read the task.
     package let isInstalled: Bool
     /// Whether it may run on a machine with Debian.
     package let runs: Bool
-    /// The values of its arguments where it does; free text is under `_`.
+    /// The values of its arguments wherever it runs; a free-form argument is under `_`.
     package let arguments: [String: [String]]
 
     package var place: String { "\(file):\(line)" }
@@ -115,7 +115,7 @@ package struct PlayTask: Decodable {
         return self["name", "unit", "service"].map { $0.replacing(/\.service$/, with: "") }
     }
 
-    /// Whether it removes all other SSH keys of one of these users, and so the operator's.
+    /// Whether the task removes all other SSH keys of one of these users, including the operator's key.
     package func locksOut(_ users: [String]) -> Bool {
         shortModule == "authorized_key"
             && self["exclusive"].contains { ["true", "yes"].contains($0.lowercased()) }
@@ -125,7 +125,7 @@ package struct PlayTask: Decodable {
     /// The values of an argument that has several spellings.
     package subscript(keys: String...) -> [String] { keys.flatMap { arguments[$0] ?? [] } }
 
-    /// Whether an entry of `ansible.leaveOut` means it; the callback `leave_out` decides in the same way.
+    /// Whether an entry of `ansible.leaveOut` matches this task; the callback `leave_out` decides in the same way.
     package func isMeant(by entry: String) -> Bool {
         names.contains(entry) || [module, shortModule].contains(entry) || Self.short(entry) == module
     }
@@ -137,7 +137,7 @@ extension IsolatedAnsible {
     /// What playbooks would do on a release of Debian; `arguments` are those of `ansible-playbook`.
     package func plays(_ arguments: [String], on release: String) async throws -> PlayReading {
         let reader = Python.Plays.read_plays
-        // With -P, no file of the repository can take the place of a module.
+        // With -P, no file of the repository can shadow a Python module.
         let json = try await output(
             of: [Self.python, "-P", "-c", reader, "--debian", release] + arguments,
             or: "the tasks of the plays could not be listed")

@@ -3,7 +3,7 @@ import Evidence
 import Foundation
 package import Machines
 
-/// Where a play is written, and whether it has matched a host; Ansible succeeds if it has not.
+/// Where a play is defined, and whether it has matched a host, since Ansible succeeds even if it has not.
 package struct PlaySource: Codable {
     let file: String
     let line: Int
@@ -11,7 +11,7 @@ package struct PlaySource: Codable {
     let paths: [String]
     let hasHost: Bool
 
-    /// Those of the plays that `provision` has begun in this sandbox.
+    /// The sources of the plays that `provision` has begun in this sandbox.
     package static func all(in sandbox: Sandbox) throws -> [PlaySource] {
         let list = list(of: sandbox)
         return try list.exists() ? JSONDecoder().decode([PlaySource].self, from: list.data()) : []
@@ -35,7 +35,7 @@ extension [PlaySource] {
         let readers = filter { file.lies(in: $0.paths) }
         guard readers.contains(where: { !$0.hasHost }) else { return false }
         guard readers.contains(where: \.hasHost) else { return true }
-        // One playbook may have plays of both kinds, and two steps may run it with different inventories.
+        // A playbook may have plays with and without hosts, and two steps may run it with different inventories.
         let own = readers.filter { $0.file == file }
         let skippedLines = Set(own.map(\.line)).subtracting(own.filter(\.hasHost).map(\.line))
         let unedited = Self.plays(in: old()).map(\.text)

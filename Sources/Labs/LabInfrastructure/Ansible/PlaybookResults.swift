@@ -21,7 +21,7 @@ package struct PlaybookResults: Decodable {
         let isIgnored: Bool
         let message: String
         let stderr: String
-        /// Over SSH with a terminal, as for a `script` task, it has the errors too.
+        /// The task's standard output; over SSH with a terminal, as for a `script` task, it includes the errors.
         var stdout: String?
         /// The module's whole result.
         let details: String
@@ -39,11 +39,11 @@ package struct PlaybookResults: Decodable {
     /// A task that has put files from the repository or from a release at a path, or below it.
     struct Install: Decodable {
         let path: String
-        /// In seconds since 1970.
+        /// When the task began and ended, in seconds since 1970.
         let began: Double, ended: Double
     }
 
-    /// Those that have begun.
+    /// The plays that have begun.
     var plays: [String] = []
     var sources: [PlaySource]?
     package var changes: [ChangedTask] = []
@@ -79,7 +79,7 @@ package struct PlaybookResults: Decodable {
         )
     }
 
-    /// The task that has stopped the run, without a word of its output.
+    /// A sentence that names the task that stopped the run, without any of its output.
     var failedTask: String? { fatal.first.map { "the task \"\($0.task)\" failed on \($0.host)" } }
 
     /// The last failure of each host on which a play did not end, in their order; earlier ones were rescued.

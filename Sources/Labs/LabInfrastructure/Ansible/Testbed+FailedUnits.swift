@@ -3,9 +3,9 @@ import DrillEngine
 import Machines
 
 extension Testbed {
-    /// The failed units of all machines with their last lines, after a line break; empty if there are none.
+    /// The failed units of all machines with their last log lines, starting with a line break; empty if there are none.
     ///
-    /// The machines of a failed build may be gone when its error is read.
+    /// They go into the error of a failed build, whose machines may be gone when that error is read.
     /// - Parameter error: If given, only the units that it names are listed.
     package func failedUnits(namedIn error: String? = nil) async -> String {
         let script = #"""

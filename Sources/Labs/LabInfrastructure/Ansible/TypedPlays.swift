@@ -2,10 +2,10 @@ import DrillManifest
 import Foundation
 import StrictYAML
 
-/// What a playbook that a runbook starts gets from `provision`; `run_ansible.py` reads it.
+/// The settings of `provision` that also apply when a runbook step runs a playbook; `run_ansible.py` reads them.
 struct TypedPlays: Encodable {
     private let production: String?
-    /// The paths that stand for it: itself and what is in it; nil if git ignores it, and this clone lacks it.
+    /// The paths of production's inventory and of the files in it; nil if git ignores it and this clone lacks it.
     private let productionPaths: [String]?
     private let inventory: String
     /// What the sandbox has put into `ANSIBLE_CONFIG`; production has no such variable.
@@ -13,7 +13,7 @@ struct TypedPlays: Encodable {
     /// Whether an inventory that does not exist fails the step; under an older schema it gives a warning.
     private let isStrict: Bool
     private let options: [String]
-    /// The options for the tags that each step of the build leaves out.
+    /// The `--skip-tags` options that all playbooks of the build have.
     private let skipping: [String]
 
     /// Nil unless the lab is built by the plays of a user's repository.

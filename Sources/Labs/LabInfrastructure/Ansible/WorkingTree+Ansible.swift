@@ -2,7 +2,7 @@ package import DrillManifest
 import Runbooks
 
 extension WorkingTree {
-    /// The same without the large top folders that have nothing of Ansible and none of these files.
+    /// This tree without the large top-level folders that contain neither Ansible files nor any of the `needed` files.
     ///
     /// Ansible reads a copy, and copying the sources of many apps would take most of the time of `init`.
     package func withoutUnrelatedFolders(besides needed: [String]) -> WorkingTree {

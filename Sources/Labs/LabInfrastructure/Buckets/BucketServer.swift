@@ -8,7 +8,7 @@ import Machines
 ///
 /// It runs beside the machines, so no fault of theirs reaches it.
 package struct BucketServer: Sendable {
-    /// The address to which each endpoint leads; each address has buckets of its own.
+    /// The server address for each endpoint's host name; each address has its own set of buckets.
     ///
     /// Two endpoints that have the same bucket with the same key are two names of one server.
     static func addresses(of buckets: [ProfileManifest.Bucket]) -> [String: String] {
@@ -25,7 +25,7 @@ package struct BucketServer: Sendable {
         }
     }
 
-    /// The certificate of the authority that has signed its own.
+    /// The certificate of the CA that has signed the server's certificate.
     let authority: String
     private let process: NamespaceProcess
 
@@ -65,7 +65,7 @@ package struct BucketServer: Sendable {
         self.process = process
     }
 
-    /// Has a machine trust it, as the machine would trust production's public certificate.
+    /// Makes a machine trust the server's CA, as it would trust production's public certificate.
     package func introduce(to machine: String, in testbed: Testbed) async throws {
         let script = String(decoding: PackageResources.trust_sh, as: UTF8.self)
         try await testbed.output(of: ["sh", "-ec", script], on: machine, input: authority)

@@ -6,7 +6,7 @@ extension Sandbox {
     package func hasObjects(writtenSince moment: Date) -> Bool {
         let files = FileManager.default.enumerator(atPath: "\(shared)/\(Site.kept)/buckets")
         while let path = files?.nextObject() as? String {
-            // The server writes its own notes at any time.
+            // Skip MinIO's own metadata, which it writes at any time.
             if path.contains(".minio.sys") { continue }
             if let written = files?.fileAttributes?[.modificationDate] as? Date, written > moment {
                 return true

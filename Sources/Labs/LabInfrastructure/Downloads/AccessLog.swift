@@ -1,13 +1,13 @@
 import DrillEngine
 
-/// squid's log of requests, in the format that ``SquidConfiguration`` sets, and the names that never got so far.
+/// squid's log of requests, in the format that ``SquidConfiguration`` sets, plus the names that the resolver refused.
 struct AccessLog {
     /// The requests, summed up by host, port and outcome.
     let record: DownloadRecord
 
     /// - Parameter unresolved: Names that the sandbox's resolver refused, each with the rule that applies to it.
     init(_ text: String, unresolved: [(name: String, rule: DownloadRule)] = []) {
-        // CoreDNS looks for loops with a name of two random numbers. No host has a name without letters.
+        // Skip names without letters: CoreDNS detects loops by asking for a name made of two random numbers.
         let names = unresolved.filter { $0.name.contains(where: \.isLetter) }
         let text = names.map { "\($1.rawValue) 0 0 \(DownloadRule.dnsPort) \($0)\n" }.joined() + text
         var entries: [DownloadRecord.Entry] = []
@@ -15,7 +15,7 @@ struct AccessLog {
         // The last line may still be being written.
         for line in text.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
             let fields = line.split(separator: " ").map(String.init)
-            // What was no request at all has no host.
+            // Skip lines without a host, which are connections that sent no valid request.
             guard fields.count == 5, let status = Int(fields[1]), let bytes = Int(fields[2]),
                 let port = Int(fields[3]), fields[4] != "-"
             else { continue }

@@ -2,7 +2,7 @@ import DrillEngine
 import DrillManifest
 import Machines
 
-/// Debian's own sources on machines that have an index of their own: apt knows those whose host can be reached.
+/// Enables Debian's own apt sources, on machines that have a local package index, if their hosts can be reached.
 enum DebianSources {
     private static let script = #"""
         file=/etc/apt/sources.list.d/drill-downloads.list

@@ -6,15 +6,15 @@ import Synchronization
 
 /// A running squid on the host's network, and the relay by which one sandbox reaches it.
 ///
-/// The way is: a port on the sandbox's segment, a Unix socket in its shared folder, squid. The relay inside holds a lock,
-/// and the part outside ends when that is released. So it cannot outlive the sandbox, which cannot outlive the runner.
+/// A connection goes from a port on the sandbox's network, through a Unix socket in the shared folder, to squid. The relay
+/// holds a lock, and squid ends when it is released. So squid cannot outlive the sandbox, which cannot outlive the runner.
 final class DownloadProxy: Sendable {
     private let folder: String
     private let stopRelay: @Sendable () async -> Void
     private let outside: Task<Void, Never>
     private let ending: Ending
 
-    /// The last words of the part outside, once it has ended.
+    /// The last output of squid's process, once it has ended.
     private final class Ending: Sendable {
         let lastWords = Mutex<String?>(nil)
     }
@@ -70,7 +70,7 @@ final class DownloadProxy: Sendable {
     /// squid's lines for the requests that have ended so far; after ``stop()``, for all of them.
     var log: String { HostFiles.text("\(folder)/access.log") ?? "" }
 
-    /// What the part outside said last; nil while it runs.
+    /// The last output of squid's process; nil while it runs.
     var lastWords: String? { ending.lastWords.withLock(\.self) }
 
     /// Ends it, open connections included, and waits until it is gone; this works in a cancelled task too.
@@ -79,7 +79,7 @@ final class DownloadProxy: Sendable {
         await outside.value
     }
 
-    /// squid reads what strangers send, so of the host it gets only the network, the programs and the resolver's files.
+    /// Confines squid, which reads untrusted input: it gets only the host's network, programs and resolver files.
     private static func confinement(folder: String, shared: String) -> [String] {
         var command = [
             HostFiles.built("keyless"), "bwrap", "--unshare-user", "--uid", "1000", "--gid", "1000",

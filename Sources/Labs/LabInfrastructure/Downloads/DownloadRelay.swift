@@ -7,15 +7,15 @@ import Machines
 enum DownloadRelay: Sendable {
     /// One port, for programs that are told to use a proxy.
     case proxyPort
-    /// The ports of these sources, for any program: the resolver leads their names here.
+    /// The ports of these sources, for programs without proxy settings: the resolver points the sources' names here.
     case byName([ProfileManifest.DownloadsEntry.Source])
 
     /// Where programs are told to find ``proxyPort``.
     static let proxyAddress = "\(LabPlan.operatorAddress):3128"
 
-    /// The mirrors that have no name.
+    /// The mirrors that are given as IP addresses.
     ///
-    /// Machines send what is meant for them to their gateway, so the sandbox takes that address and theirs for a while.
+    /// Machines send traffic for these to their gateway, so the running relay takes both the gateway's address and theirs.
     private var addresses: [String] {
         guard case .byName(let sources) = self else { return [] }
         return Set(sources.filter(\.isAddress).map(\.host)).filter {
@@ -58,7 +58,7 @@ enum DownloadRelay: Sendable {
         ]
     }
 
-    /// Starts it; it has its lock once it listens.
+    /// Starts the relay and waits until it listens, by which time it holds its lock.
     func start(in namespace: Namespace, log: String) async throws -> NamespaceProcess {
         if case .byName = self { try HostProgram.haproxy.checkInstalled() }
         try await change("replace", in: namespace)
@@ -82,7 +82,7 @@ enum DownloadRelay: Sendable {
     /// Ends it; this works in a cancelled task too.
     func stop(_ relay: NamespaceProcess, in namespace: Namespace) async {
         await relay.kill()
-        // If the sandbox has ended, its addresses are gone too.
+        // Ignore a failure: if the sandbox has ended, its addresses are gone too.
         await Task { try? await change("delete", in: namespace) }.value
     }
 
@@ -100,6 +100,6 @@ enum DownloadRelay: Sendable {
 }
 
 extension ProfileManifest.DownloadsEntry.Source {
-    /// Whether it is a mirror's address, and no name.
+    /// Whether the host is an IP address instead of a name.
     var isAddress: Bool { host.isAddress }
 }

@@ -8,7 +8,7 @@ import StrictYAML
 package struct Downloads {
     /// What the proxy lets through while the lab is provisioned; nil if the manifest allows no downloads.
     package let configuration: SquidConfiguration?
-    /// What it lets through at all other times; nil, as by default, if it does not run then.
+    /// What the proxy lets through at all other times; nil (the default) if it does not run then.
     let duringDrills: SquidConfiguration?
     private let productionNames: [String]
 
@@ -30,7 +30,7 @@ package struct Downloads {
         productionNames = manifest.production.names
     }
 
-    /// The names that resolve; one that may not be reached during drills then refuses the connection.
+    /// The download hosts that resolve, even during drills; connections to those that are not allowed then are refused.
     private var names: [String] { (configuration?.sources ?? []).filter { !$0.isAddress }.map(\.host) }
 
     /// Gives a new sandbox the network that it has during drills.
@@ -47,7 +47,7 @@ package struct Downloads {
         try await sandbox.network.allow(configuration)
     }
 
-    /// Runs `provision` with a testbed that can download, and leaves nothing of that but a record for the evidence.
+    /// Runs `provision` with downloads allowed, then withdraws them again and keeps only a record for the evidence.
     package func offer(in testbed: Testbed, progress: BringUp, to provision: (Testbed) async throws -> Void)
         async throws
     {
@@ -75,7 +75,7 @@ package struct Downloads {
         } catch { failure = error }
         let earlyEnd = proxy?.lastWords
         await network.stopProxy()
-        // A cancelled task could no longer ask the machines for their names.
+        // Read the log first: once it is cancelled, the reporting task can no longer ask the machines for their names.
         let seen = await log()
         reporting.cancel()
         await reporting.value
@@ -88,7 +88,7 @@ package struct Downloads {
             do {
                 try await withdraw(settings, from: testbed, progress: progress)
             } catch {
-                // The machines may be kept. The first failure says more than why they could not be reached.
+                // Withdraw even after a failure, since the machines may be kept. The first failure is the one to report.
                 if failure == nil { throw error }
             }
         }
@@ -96,7 +96,7 @@ package struct Downloads {
         if proxy != nil { try seen.record.save(in: sandbox) }
     }
 
-    /// Leaves the machines what they may reach during drills.
+    /// Limits the machines' downloads to what is allowed during drills.
     private func withdraw(_ settings: ProxySettings?, from testbed: Testbed, progress: BringUp) async throws {
         try await testbed.sandbox.network.allow(duringDrills)
         try await DebianSources.follow(duringDrills, in: testbed, update: false)

@@ -10,12 +10,12 @@ package struct HostProgram {
     static let haproxy = HostProgram(path: "/usr/sbin/haproxy", neededBy: "`downloads`", package: "haproxy")
 
     let path: String
-    /// What a manifest has if it needs the program.
+    /// The manifest setting that needs the program, for error messages.
     let neededBy: String
-    /// Debian's package; one that has the program's own name also brings a service.
+    /// The Debian package; if it has the same name as the program, it also installs a service.
     let package: String
 
-    /// Its file, also where its path is a link through `/etc/alternatives`.
+    /// The program's real path, with links such as those in `/etc/alternatives` resolved.
     var file: String { URL(filePath: path).resolvingSymlinksInPath().path }
 
     package func checkInstalled() throws {

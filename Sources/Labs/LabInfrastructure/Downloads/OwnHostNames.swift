@@ -21,7 +21,7 @@ actor OwnHostNames {
         }
     }
 
-    /// Returns the other names, and asks the machines only if one of the names is new.
+    /// Returns the names that are not machines' host names; it asks the machines only when it sees a new name.
     func removed(from names: [String]) async -> [String] {
         if !seen.isSuperset(of: names) {
             for name in await read().map({ $0.lowercased() }) {

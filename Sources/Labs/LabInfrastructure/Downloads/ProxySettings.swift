@@ -9,12 +9,12 @@ struct ProxySettings {
     let environment: [String: String]
 
     private static let url = "http://\(DownloadRelay.proxyAddress)"
-    /// Services that pull images, and get no variables from whoever starts them.
+    /// Services that pull images, and do not inherit variables from the process that starts them.
     private static let units = ["containerd", "docker", "k3s", "k3s-agent"].map { "\($0).service" }
     private static let variablesFile = "/etc/drill-downloads.env"
 
     init(plan: LabPlan) {
-        // Addresses are also named one by one, because Python reads no networks here.
+        // List each address besides the subnet, because Python does not understand networks in `no_proxy`.
         let lab = Set(plan.hosts.keys).union(plan.hosts.values).sorted() + ["\(LabPlan.subnet).0/24"]
         let kubernetes = [".svc", ".cluster.local", "10.42.0.0/16", "10.43.0.0/16"]
         let direct = (["localhost", "127.0.0.1", "::1"] + lab + kubernetes).joined(separator: ",")
@@ -22,7 +22,7 @@ struct ProxySettings {
         environment = variables.merging(variables.map { ($0.uppercased(), $1) }) { $1 }
     }
 
-    /// The files of a machine, by path; none of them is one that a package or a play has.
+    /// The files to write on each machine, by path; no package or play uses these paths.
     private var files: [String: String] {
         let assignments = environment.map { "\($0)=\($1)" }.sorted()
         var files = [

@@ -5,7 +5,7 @@ import DrillManifest
 package struct PublicAuthorities {
     private let folder: String
 
-    /// Those in a sandbox's folder.
+    /// Uses the copy of the certificates in a sandbox's folder.
     package init(sandbox: String) { folder = "\(sandbox)/authorities" }
 
     /// Copies them from the host, once.
@@ -47,8 +47,8 @@ package struct PublicAuthorities {
         let mount = Mount(source: folder, target: "/etc/ssl/certs")
         guard HostFiles.isFolder(folder), !root.mounts.contains(mount) else { return }
         root.mounts.append(mount)
-        // With `operator.ca`, pip would trust the lab's authority alone. aws-cli has a list of its own (trust.sh), and its
-        // harmless variable would hide that authority from Python's requests.
+        // With `operator.ca`, pip would trust only the lab's CA. aws-cli has its own list of CAs (trust.sh), and
+        // REQUESTS_CA_BUNDLE, which is otherwise harmless, would then hide the lab's CA from Python's requests.
         let forAWS = root.environment["CURL_CA_BUNDLE"] == nil ? "REQUESTS_CA_BUNDLE" : "AWS_CA_BUNDLE"
         for name in ["PIP_CERT", forAWS] where root.environment[name] == nil {
             root.environment[name] = "/etc/ssl/certs/ca-certificates.crt"

@@ -3,7 +3,7 @@ import DrillEngine
 import Foundation
 import Machines
 
-/// A dnsmasq inside a sandbox, which knows the lab's names and those of the downloads, and has nobody to ask for others.
+/// A dnsmasq inside a sandbox, which answers only for the lab's names and the download hosts, and has no upstream server.
 package struct Resolver: Sendable {
     let configuration: String
     private let process: NamespaceProcess
@@ -12,14 +12,14 @@ package struct Resolver: Sendable {
     /// Names that programs try by themselves, and that nobody would list.
     private static let uninteresting = [".arpa", ".local", ".localdomain", ".svc", ".invalid"]
 
-    /// The settings for a lab whose `downloads` lead to the sandbox's own address.
+    /// dnsmasq's configuration for a lab; the names in `downloads` resolve to the sandbox's own address.
     static func configuration(for plan: LabPlan, downloads: [String]) -> String {
         var lines = [
             "keep-in-foreground", "user=", "group=", "pid-file=", "log-queries", "log-facility=-",
             "bind-interfaces",
             "listen-address=127.0.0.1,\(LabPlan.operatorAddress)", "no-hosts", "no-resolv", "local=/#/",
         ]
-        // The first name of an address is the answer to a reverse question.
+        // Machines come first, because a reverse lookup returns the first name of an address.
         let names = plan.machines.map { ($0.name, $0.address) } + plan.names.sorted(by: <)
         lines += names.map { "host-record=\($0),\($1)" }
         // dnsmasq has a wildcard only at the beginning, so more names may resolve than the proxy then lets through.
@@ -31,7 +31,7 @@ package struct Resolver: Sendable {
         let wide = Dictionary(
             domains.map { ($0, LabPlan.operatorAddress) } + plan.wildcards.map { ($0.lowercased(), $1) }
         ) { $1 }
-        // Without `local`, a question for an IPv6 address would be told that there is no such name, and musl believes it.
+        // Without `local`, an AAAA query would get "no such name", and musl would then give up on the name.
         lines += wide.sorted(by: <).flatMap { ["address=/\($0)/\($1)", "local=/\($0)/"] }
         return lines.joined(separator: "\n")
     }

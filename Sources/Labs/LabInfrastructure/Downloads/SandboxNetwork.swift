@@ -22,7 +22,7 @@ package actor SandboxNetwork: SiteService {
         try await updateResolver()
     }
 
-    /// Has it lead these hosts to the first machine, unless they lead somewhere else.
+    /// Makes the resolver point these hosts to the first machine, unless they already resolve to something else.
     func resolve(ingress hosts: [String]) async throws {
         names.ingress = hosts
         try await updateResolver()
@@ -35,7 +35,7 @@ package actor SandboxNetwork: SiteService {
             plan.wildcards[host] = plan.wildcards[host] ?? plan.machines[0].address
         }
         let configuration = Resolver.configuration(for: plan, downloads: names.downloads)
-        // Clients may be at work, and would notice a new start.
+        // Restart only for a changed configuration, because running clients would notice a restart.
         guard configuration != resolver?.configuration else { return }
         await resolver?.stop()
         resolver = try await Resolver(
@@ -59,7 +59,7 @@ package actor SandboxNetwork: SiteService {
         await stopProxy()
         guard let rules else { return nil }
         let folder = "\(site.folder)/downloads"
-        // An earlier proxy of this sandbox has left its logs, which would pass for this one's.
+        // Remove the logs of an earlier proxy, which would be mistaken for this one's.
         try? FileManager.default.removeItem(atPath: folder)
         try SharedPath("\(site.shared)/downloads.sock").remove()
         try await PublicAuthorities(sandbox: site.folder).collect()
@@ -71,7 +71,7 @@ package actor SandboxNetwork: SiteService {
 
     package func stopProxy() async { await proxy.take()?.stop() }
 
-    /// The resolver uses no file of the sandbox, and ends with it.
+    /// Stops the proxy and the buckets; the resolver uses no file of the sandbox, and ends with the sandbox.
     func stop() async {
         await stopProxy()
         await buckets.take()?.stop()
@@ -79,7 +79,7 @@ package actor SandboxNetwork: SiteService {
 }
 
 extension Sandbox {
-    /// That of a manifest's lab.
+    /// The network of a lab that was built from a manifest.
     package var network: SandboxNetwork {
         get throws {
             guard let network = service as? SandboxNetwork else {

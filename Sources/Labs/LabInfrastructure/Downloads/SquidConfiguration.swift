@@ -8,7 +8,7 @@ package struct SquidConfiguration {
     let productionNames: [String]
     let productionNetworks: [String]
 
-    /// All that it lists.
+    /// All allowed hosts and mirrors.
     var sources: [ProfileManifest.DownloadsEntry.Source] { downloads.hosts + downloads.mirrors }
 
     /// `ProdAddresses.lab`, which is production whatever a manifest says.
@@ -18,7 +18,7 @@ package struct SquidConfiguration {
         "169.254.0.0/16", "0.0.0.0/8", "224.0.0.0/3", "fe80::/10", "::/128", "ff00::/8", "64:ff9b::/32",
         "2001::/32", "2002::/16",
     ]
-    /// squid reads an IPv4-mapped address as the IPv4 address, so those need no entries of their own.
+    /// Private networks; squid reads an IPv4-mapped IPv6 address as IPv4, so those need no entries of their own.
     private static let privateNetworks = [
         "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "198.18.0.0/15",
         "192.0.0.0/24", "::1", "fc00::/7", "fec0::/10",
@@ -79,18 +79,18 @@ package struct SquidConfiguration {
             let acl = "production_\(index)"
             lines += [Self.acl(acl, matching: name), Self.deny(acl, by: .productionName)]
         }
-        // An unlisted address goes on for now, so that one which no line could allow is refused as such.
+        // Let an unlisted IP address pass this rule, so that a production or reserved one is refused with that reason.
         lines.append(Self.deny("!listed !literal", by: .unlisted))
         lines += Self.deny(Self.builtInProduction + productionNetworks, by: .productionAddress)
         lines += Self.deny(Self.specialNetworks, by: .specialAddress)
         lines.append(Self.deny("!listed", by: .unlisted))
         lines += Self.deny(
             Self.privateNetworks, unless: downloads.mirrors.isEmpty ? nil : "mirror", by: .privateAddress)
-        // Without an address none of the lines above matched, and a second look-up might find one.
+        // Refuse a name that did not resolve: no address rule has checked it, and a second look-up might succeed.
         return lines + [Self.deny("!resolved", by: .unresolved), "http_access allow all"]
     }
 
-    /// `-n` keeps squid from looking up the name of an address, which whoever has the address could choose.
+    /// A rule for host names; `-n` prevents a reverse look-up, whose answer the owner of the address could choose.
     private static func acl(_ name: String, matching pattern: String) -> String {
         "acl \(name) dstdom_regex -n -i \(Entry.expression(for: pattern))"
     }
@@ -99,7 +99,7 @@ package struct SquidConfiguration {
         "http_access deny \(conditions) by_\(rule)"
     }
 
-    /// Each network has a list of its own, because squid drops entries of one list that overlap.
+    /// One ACL for each network, because squid drops overlapping entries within one ACL.
     private static func deny(_ networks: [String], unless exception: String? = nil, by rule: DownloadRule)
         -> [String]
     {

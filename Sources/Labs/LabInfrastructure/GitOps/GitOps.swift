@@ -14,9 +14,9 @@ package struct GitOps: Sendable {
     package struct Findings: Decodable, Sendable {
         /// Empty if all is healthy.
         let problems: [String]
-        /// Whether they are errors, and not only a rollout that takes its time.
+        /// Whether the problems are errors, and not only a slow rollout.
         let hasFailed: Bool
-        /// Whether no wait can help any more, as an event of Kubernetes may show.
+        /// Whether the failure is certain, so that waiting cannot help; a Kubernetes event may show that.
         let isCertain: Bool
         /// What was or would be pruned, and pages that their app does not know.
         package let notes: [String]
@@ -30,7 +30,7 @@ package struct GitOps: Sendable {
         case start
         /// `apply`: new faults of routes and Services count too.
         case change
-        /// The same under an older schema, where they are only noted.
+        /// `apply` under an older schema, where those new faults are only noted.
         case lenientChange = "lenient-change"
         /// `watch`: lost data and lost guards count too. `apply` leaves those to its judges, since they may be declared.
         case save
@@ -39,14 +39,14 @@ package struct GitOps: Sendable {
     package static let standInsFile = "stand-ins.yml"
     /// The folder beside the manifest with the user's own images.
     package static let imagesFolder = "images"
-    /// The base's probe, which ``follow(_:in:grace:within:say:)`` includes.
+    /// The name of the base's probe, whose checks ``follow(_:in:grace:within:say:)`` includes.
     package static let probe = "applications"
     /// The variable that keeps this probe from asking Argo CD for a refresh, which would help a section.
     package static let withoutRefresh = "GITOPS_NO_REFRESH"
-    /// Whether a restored lab is for `watch`, which deploys by itself, since it must go on if that fails.
+    /// Whether a lab is restored for `watch`, which deploys by itself, because it must keep running if the deployment fails.
     @TaskLocal package static var isWatched = false
 
-    /// Its command on the operator's side.
+    /// The path of the GitOps program on the operator's side.
     package static let program = "/base/gitops/run"
 
     package static var programs: String { "\(Installation.folder)/Sources/Python/gitops" }
@@ -58,7 +58,7 @@ package struct GitOps: Sendable {
         } + [Mount(source: programs, target: "/base/gitops")]
     }
 
-    /// The files that its checkpoint is built from, by name.
+    /// The files that the base's checkpoint is built from, by name.
     package static var provisioningInputs: [String: String] {
         let fixtures =
             ["base.yml", "build"].map { "\(BuiltInBase.oneNode)/\($0)" } + [
@@ -108,7 +108,7 @@ package struct GitOps: Sendable {
         return "\(cache.root)/pulled/images-\(key.digest.prefix(16))"
     }
 
-    /// A text that changes when that folder is deleted, which is the only way to pull a tag again.
+    /// An id that changes when the folder of pulled images is deleted, which is the only way to pull a tag again.
     package func generationOfPulledImages(in cache: Cache) throws -> String {
         try HostFiles.makePrivateFolder(pulledImages(in: cache))
         let mark = SharedPath("\(pulledImages(in: cache))/generation")
@@ -116,7 +116,7 @@ package struct GitOps: Sendable {
         return try mark.text()
     }
 
-    /// Gives the lab the files of `~/lab`, and has Argo CD begin with them.
+    /// Gives the lab the files of `~/lab`, and makes Argo CD start to deploy them.
     ///
     /// - Parameter drillFiles: The paths that a saved lab lacks, and that alone are no reason for a commit.
     package func deploy(in testbed: Testbed, drillFiles: [String]) async throws {
@@ -135,12 +135,12 @@ package struct GitOps: Sendable {
     /// Leaves on the machines what `deploy` needs in a sandbox that is restored from them.
     package func save(in testbed: Testbed) async throws { _ = try await run(["save"], in: testbed) }
 
-    /// Waits until every Application is healthy, and has the hosts of their Ingresses lead to the cluster.
+    /// Waits until every Application is healthy, and makes the hosts of their Ingresses resolve to the cluster.
     ///
     /// - Parameters:
-    ///   - grace: How long an error may last; with nil, even rejected manifests have until the timeout. Only a change
-    ///     then ends sooner, once its failure is certain.
-    ///   - say: Takes what is awaited, whenever that has taken a while.
+    ///   - grace: How long an error may last; with nil, even rejected manifests have until the timeout,
+    ///     but except for `.save` the wait ends once a failure is certain.
+    ///   - say: Is told what is being waited for, whenever that has taken a while.
     /// - Throws: `Unhealthy`.
     package func follow(
         _ purpose: Purpose, in testbed: Testbed, grace: Duration?, within timeout: Duration,
@@ -179,7 +179,7 @@ package struct GitOps: Sendable {
 
     /// Downloads the base's tools unless they are cached; returns the operator's folder and the text of `tools.lock`.
     package static func tools(progress: BringUp) async throws -> (folder: String, lock: String) {
-        // An installation is read-only, and another processor adds to the lock.
+        // Work on a copy of the lock: an installation is read-only, and another processor type adds entries to it.
         let scratch = FileManager.default.temporaryDirectory.appending(path: "drillctl-\(UUID().uuidString)")
             .path
         try HostFiles.makePrivateFolder(scratch)

@@ -20,7 +20,7 @@ package struct GitOpsSettings: Sendable, Encodable {
         let projects: [String]
     }
 
-    /// The names that a repository has in production, as far as its clone knows them.
+    /// The default branch and the tags of a repository, as far as its clone knows them.
     package struct References: Sendable, Encodable {
         package let defaultBranch: String
         package let tags: [String]
@@ -32,18 +32,18 @@ package struct GitOpsSettings: Sendable, Encodable {
         }
     }
 
-    /// By each URL.
+    /// The branch and tags of each repository, by its URL.
     package let references: [String: References]
-    /// The folder of each URL.
+    /// The folder of each repository, by its URL.
     let repositories: [String: String]
     package let roots: [String]
-    /// The name of the Application, for each folder among them that has one.
+    /// The Application's name for each root that is a folder with a name.
     let rootNames: [String: String]
     package let namespace: String
-    /// The reason for each pattern of names.
+    /// The name patterns of the Applications to skip, each with the reason.
     let skip: [String: String]
     let authorities: [String]
-    /// `NAMESPACE/NAME`, or empty.
+    /// The Service of Vault as `NAMESPACE/NAME`, or empty.
     let vaultService: String
     /// The OpenTofu roots, and the folders of Vault's policies.
     package let applied: [String]
@@ -120,7 +120,7 @@ package struct GitOpsSettings: Sendable, Encodable {
 
     /// What the rendering of the charts needs.
     ///
-    /// It may stand in a list of arguments, since it has no stand-in's value.
+    /// It is safe on a command line, since it contains no stand-in values.
     package var withoutStandIns: some Encodable {
         struct Part: Encodable {
             let repositories: [String: String], roots: [String], namespace: String, skip: [String]
@@ -143,7 +143,7 @@ package struct GitOpsSettings: Sendable, Encodable {
         }
     }
 
-    /// The same as a path of `~/lab`, but it may be the top itself.
+    /// Decodes a path inside `~/lab`, and also allows `.` for that folder itself.
     private static func path(_ node: YAMLNode, among files: ProfileFiles) throws -> String {
         try node.string() == "." ? "." : files.pathInLab(node)
     }

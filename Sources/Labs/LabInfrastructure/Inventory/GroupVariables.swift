@@ -3,10 +3,10 @@ package import DrillManifest
 import Foundation
 import Yams
 
-/// Gives the variables of an inventory's `group_vars` their rank again.
+/// Restores the precedence of the variables in an inventory's `group_vars`.
 ///
-/// The sandbox's copy has them inside the inventory, where any `group_vars/all` outranks them. So a sandbox gets them
-/// once more, in a `group_vars` beside that copy.
+/// The sandbox's copy has them inside the inventory file, where any `group_vars/all` would override them. So they are also
+/// written to a `group_vars` folder beside that copy.
 package struct GroupVariables {
     /// The names that production's `group_vars` define for each group.
     private var names: [String: Set<String>] = [:]
@@ -26,12 +26,12 @@ package struct GroupVariables {
         }
     }
 
-    /// Where Ansible looks for them.
+    /// The `group_vars` folder that Ansible reads for an inventory file.
     package static func folder(beside inventory: String) -> String {
         inventory.parent.isEmpty ? "group_vars" : "\(inventory.parent)/group_vars"
     }
 
-    /// The texts of the files beside a copy, by their paths; the values are the copy's, with the sandbox's addresses.
+    /// The `group_vars` files to write beside the copy, by path; their values come from the copy, with sandbox addresses.
     package func files(beside copy: String, text: String) throws -> [String: String] {
         var files: [String: String] = [:]
         func add(_ groups: Node?) throws {

@@ -38,7 +38,7 @@ package struct InventoryCopy {
             ((files + tree.paths).filter(tree.isEncrypted) + files.filter { $0.contains(".sops.") }).distinct
         production = try ProductionInventory(yaml: yaml, defaultUser: settings["remote_user"])
         mistakes = texts.mistakes(in: files)
-        // With a no-break space, a host's variables become a part of its name.
+        // Refuse a host name with a no-break space: Ansible has then read the host's variables as part of its name.
         guard !production.hosts.isEmpty, !production.machineOfHost.keys.contains(where: \.hasOddSpace) else {
             throw DrillError(mistakes.first ?? "\(path) has no host that is reached by SSH")
         }

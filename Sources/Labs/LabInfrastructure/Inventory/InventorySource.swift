@@ -10,7 +10,7 @@ package struct InventorySource {
     package let path: String
     private let folder: String
 
-    /// How the comment begins by which a copy records its source.
+    /// The start of the comment in which a copy records the digest of its source.
     package static let label = "# source-sha256: "
 
     package init(_ path: String, in folder: String) {
@@ -37,7 +37,7 @@ package struct InventorySource {
         return files + places.filter { tree.isLink($0) && !tree.leadsOutside($0) }
     }
 
-    /// The comment by which a copy records what it was made of.
+    /// The comment that records the digest of the source files, to be written into a copy.
     package func stamp(in tree: WorkingTree) -> String {
         var key = CacheKey()
         // A link that leads to no file has no variables.
@@ -45,9 +45,9 @@ package struct InventorySource {
         return Self.label + key.digest
     }
 
-    /// Whether a copy was made of other files than those that are there now.
+    /// Whether the source files have changed since a copy was made.
     ///
-    /// A copy without a stamp is the user's own work, and a clone may lack an inventory that git ignores.
+    /// False for a copy without a stamp, which the user wrote, and for a clone that lacks an inventory that git ignores.
     package func isNewer(than copy: String, in tree: WorkingTree) -> Bool {
         let text = (try? String(contentsOfFile: "\(folder)/\(copy)", encoding: .utf8)) ?? ""
         return text.contains(Self.label) && FileManager.default.fileExists(atPath: "\(folder)/\(path)")

@@ -3,13 +3,13 @@ import Foundation
 import Runbooks
 import Yams
 
-/// The computers of an inventory, and the machines that could stand for them.
+/// The hosts of production's inventory, and the sandbox machines that can stand in for them.
 package struct ProductionInventory {
     /// A host of production, and the machine that stands for it.
     package struct Host: Equatable {
         /// The machine's name.
         package let machine: String
-        /// The names by which production knows it, besides that one.
+        /// The host's names in production, other than the machine's name.
         package let aliases: [String]
         /// Its address in production, if the inventory has it.
         package let address: String?
@@ -17,15 +17,15 @@ package struct ProductionInventory {
         package var forwarded: String?
     }
 
-    /// The hosts, by name, since versions of Ansible list them differently; those that Ansible reaches without SSH are left out.
+    /// The hosts, sorted by name since versions of Ansible order them differently; those reached without SSH are left out.
     package private(set) var hosts: [Host] = []
     /// The user who logs in to a host, by the host's name in the inventory, if it is known.
     package private(set) var userOfHost: [String: String] = [:]
     /// The machine that stands for each of these hosts, by the host's name in the inventory.
     package private(set) var machineOfHost: [String: String] = [:]
-    /// Whether it has only local hosts, so that the plays are run on the server itself; one machine stands for that.
+    /// Whether the inventory has only local hosts, so that the plays run on the server itself; the lab then has one machine.
     package private(set) var isLocal = false
-    /// The users whose names no machine can have.
+    /// The user names that are not valid on a sandbox's machine.
     package private(set) var unusableUsers: Set<String> = []
     /// Whether a host is reached in another way than by SSH, as a container is.
     private(set) var hasOtherConnections = false
@@ -96,7 +96,7 @@ package struct ProductionInventory {
         }
     }
 
-    /// Those of its hosts, and of the computers through which they are reached.
+    /// The addresses of the hosts, and of the computers through which they are reached.
     package var addresses: [String] {
         (hosts.compactMap(\.address) + hosts.compactMap(\.forwarded).map { String($0.prefix { $0 != ":" }) })
             .distinct

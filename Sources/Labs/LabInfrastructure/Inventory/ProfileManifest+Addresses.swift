@@ -5,7 +5,7 @@ extension ProfileManifest {
     /// The sandbox's address for the machine at this index.
     package static func address(ofMachine index: Int) -> String { "\(LabPlan.subnet).\(index + 1)" }
 
-    /// The sandbox's addresses, by the ones in production that they replace.
+    /// The sandbox's addresses, by the production addresses that they replace.
     package var replacedAddresses: [String: String] {
         let ofMachines = machines.enumerated().flatMap { index, machine in
             machine.replaces.map { ($0, Self.address(ofMachine: index)) }
@@ -17,7 +17,7 @@ extension ProfileManifest {
 
 /// The servers that production has beside its machines or its cluster: buckets, and the base's PostgreSQL.
 extension ProfileManifest {
-    /// The sandbox's address for each of their names and addresses in production.
+    /// The sandbox address for each production name or address of these servers.
     package var serversBeside: [String: String] {
         let pairs =
             BucketServer.addresses(of: buckets).map { ($0.key, $0.value) }

@@ -5,23 +5,23 @@ import Yams
 
 /// Production's inventory as the sandbox gets it: the same hosts, groups and variables, with other addresses.
 struct SandboxInventory {
-    /// It, in YAML.
+    /// The inventory as YAML.
     private(set) var text = ""
     /// The variables whose values Ansible Vault had encrypted, and that hold a stand-in now.
     private(set) var encrypted: Set<String> = []
-    /// The hosts that have no machine, and are not in it.
+    /// The hosts that are left out because they have no machine.
     private(set) var leftOut: Set<String> = []
     /// The private addresses that are not known as production's, and so stay as they are.
     private(set) var kept: Set<String> = []
 
-    /// The variables by which each host is logged in to, but for its address.
+    /// The variables that Ansible needs to log in to a host, except its address.
     private let login: (_ host: String) -> [(Node, Node)]
     private let production: ProdAddresses
     /// The sandbox's address of each host, by its name in the inventory; nil for one that has no machine.
     private var addressOfHost: [String: String?] = [:]
     /// The sandbox's address for each of production's.
     private var replacements: [String: String]
-    /// The hosts that have been given their address; a host stands in each of its groups.
+    /// The hosts whose address is already written; a host appears once in each of its groups.
     private var placed: Set<String> = []
 
     /// The variables that say how production is reached; the sandbox's own SSH configuration takes their place.
@@ -41,7 +41,7 @@ struct SandboxInventory {
         _ source: ProductionInventory, machines: [String], users: [String], networks: [String] = [],
         spares: [String: String] = [:], groupVariables: [String] = []
     ) throws {
-        // A host's variable also outranks a play's `connection: local`.
+        // Set the connection as a host variable, which also overrides a play's `connection: local`.
         let overrides =
             Self.overrides(of: groupVariables)
             + (source.isLocal || source.hasOtherConnections
@@ -64,9 +64,9 @@ struct SandboxInventory {
         text = try Yams.serialize(node: Node([(Node("all"), all)]), width: -1, allowUnicode: true)
     }
 
-    /// What undoes production's port, passwords and jump hosts in the `group_vars` beside a playbook.
+    /// Host variables that override production's port, passwords and jump hosts from the `group_vars` beside a playbook.
     ///
-    /// Ansible reads those whatever the inventory, and of an inventory only a host's own variables outrank them.
+    /// Ansible reads those with any inventory, and within an inventory only a host's own variables override them.
     private static func overrides(of groupVariables: [String]) -> [(Node, Node)] {
         let names = groupVariables.flatMap { $0.matches(of: /(?m)^(ansible_\w+):/) }.map { String($0.1) }
         return Set(names + ["ansible_port"]).filter { $0.wholeMatch(of: connection) != nil }.sorted()
@@ -125,7 +125,7 @@ struct SandboxInventory {
         return .scalar(scalar)
     }
 
-    /// What stands for an address, which has a length such as `/24` if it is a network's or an interface's.
+    /// The sandbox's replacement for an address; `length` is a prefix length such as `/24`, or empty.
     private mutating func replacement(for address: String, length: String) -> String {
         if let known = replacements[address] { return known + length }
         guard production.finding(in: address + length) != nil else {
@@ -140,7 +140,7 @@ struct SandboxInventory {
         let free = (100..<254).lazy.map { "\(LabPlan.subnet).\($0)" }.first {
             !replacements.values.contains($0)
         }
-        // An address that is left over is refused later, by its line.
+        // If no address is free, production's stays, and a later check refuses it with its line number.
         replacements[address] = free
         return (free ?? address) + length
     }

@@ -2,14 +2,14 @@ import DrillManifest
 import Machines
 import StrictYAML
 
-/// The sandbox's addresses for those of production that are no machine's, such as a virtual one.
+/// The sandbox's addresses for production addresses that belong to no machine, such as a virtual IP.
 package enum SpareAddresses {
-    /// The last parts that are never the operator's or a gateway's.
+    /// The last octets that are never used by the operator or a gateway.
     private static let usable = 1...239
 
-    /// What stands for each single IPv4 address among `networks` that is not in `replaced`, and for the `/24` around each.
+    /// The replacement for each single IPv4 address in `networks` that is not in `replaced`, and for the `/24` around each.
     ///
-    /// An address keeps its last part if that is free, so that a range stays a range.
+    /// An address keeps its last octet if that is free, so that a range stays a range.
     package static func of(
         _ networks: [String], besides replaced: [String], machines: Int
     ) -> [String: String] {
@@ -55,7 +55,7 @@ extension ProfileManifest {
             machines: machines.count)
     }
 
-    /// All that is replaced in a sandbox's copy of a user's files.
+    /// All addresses that are replaced in a sandbox's copy of the user's files, with their replacements.
     package var addressesInFiles: [String: String] {
         replacedAddresses.merging(spareAddresses) { own, _ in own }
     }

@@ -9,9 +9,9 @@ import Machines
 /// It travels in the secret store, and so is redacted from evidence. All copying is done inside the sandbox, where no
 /// link leads to the host's files.
 package enum OperatorHome {
-    /// Where the files of a user's own repository are shown, of which `~/lab` is a copy that plays may write to.
+    /// Where the user's repository is mounted read-only; `~/lab` is a copy of it that plays may write to.
     static let pristine = "/profile"
-    /// The file that is written once the home is filled; what is newer has been left by plays.
+    /// The marker file that is written once the home is filled; every newer file was left by the plays.
     private static let mark = ".filled"
 
     /// Fills the home, unless that has been done in this sandbox.
@@ -25,7 +25,7 @@ package enum OperatorHome {
         try await testbed.output(of: ["sh", "-ec", script], timeout: .seconds(120))
     }
 
-    /// Brings some files of `~/lab` to what they are in a user's working tree now; deleted ones are removed.
+    /// Updates some files of `~/lab` from the user's working tree, and removes those that were deleted there.
     package static func update(
         _ files: [String], of manifest: ProfileManifest, texts: [String: String] = [:], in testbed: Testbed
     ) async throws {
@@ -39,14 +39,14 @@ package enum OperatorHome {
             .output(of: ["sh", "-ec", script], input: files.joined(separator: "\0"), timeout: .seconds(120))
     }
 
-    /// Keeps the files that were written since, but for caches and logs.
+    /// Saves the files that were written after the home was filled in the secret store, except caches and logs.
     package static func keep(in testbed: Testbed) async throws {
         try await testbed.output(of: keeping(in: "/safe/home"), timeout: .seconds(120))
     }
 
     /// The command that copies those files to a folder.
     ///
-    /// Where `~/lab` is the profile's own folder, mounted read-only, what is new in it was saved on the host.
+    /// A read-only `~/lab` is skipped: it is the profile's own folder, so its new files were saved on the host.
     static func keeping(in folder: String) -> [String] {
         let script = """
             cd ~; mkdir -p "$0"

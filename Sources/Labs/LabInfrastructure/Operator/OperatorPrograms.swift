@@ -3,7 +3,7 @@ import EmbeddedPython
 import Foundation
 import Machines
 
-/// Programs that come first on the operator's PATH, so that what he types does not depend on the host.
+/// Wrappers that come first on the operator's PATH, so that the runbook's commands do not depend on the host's versions.
 enum OperatorPrograms {
     static let folder = "/wrappers"
 

@@ -20,7 +20,7 @@ package struct OperatorSide: Sendable {
     /// The folder with the operator's SSH key and the machines' host keys, inside the secret store.
     package static let ssh = "ssh"
 
-    /// All that a step of the runbook can find there; the rest of the root is empty and read-only.
+    /// The paths that a runbook step can find on the operator's side; the rest of the root is empty and read-only.
     package static let folders =
         [
             home, OperatorHome.pristine, AnsibleSetup.inside, "/tools", "/safe", "/collections", "/backups",
@@ -35,7 +35,7 @@ package struct OperatorSide: Sendable {
     package var environment: [String: String] {
         var values = ansible.environment(lab: "\(Self.home)/lab")
         values.merge(LeaveOut(of: manifest).environment(home: Self.home)) { $1 }
-        // The configuration's own inventory is production's.
+        // Use the sandbox's inventory by default, because the one that `ansible.cfg` names is production's.
         let first = manifest.provision.lazy.compactMap {
             try? $0.anyMapping()["ansible"]?.anyMapping()["inventory"]
         }.first
@@ -63,7 +63,7 @@ package struct OperatorSide: Sendable {
             Mount(source: sandbox.tools, target: "/tools"),
             Mount(source: sandbox.safe, target: "/safe", writable: true),
             Mount(source: collections, target: "/collections"),
-            // The manifest's own folder is not the sandbox's while a change is applied to the lab of its base.
+            // Mount the sandbox's own files: while a change is applied to its base's lab, the manifest's folder differs.
             isCopied
                 ? Mount(source: sandbox.plan.folder, target: OperatorHome.pristine)
                 : Mount(source: manifest.files.folder, target: "\(Self.home)/lab"),
@@ -104,7 +104,7 @@ package struct OperatorSide: Sendable {
         let folder = "\(testbed.sandbox.safe)/\(Self.ssh)"
         let script = String(decoding: PackageResources.introduce_sh, as: UTF8.self)
         let key = try SharedPath("\(folder)/id_ed25519.pub").text()
-        // A machine answers its provider before systemd has got far.
+        // Retry, because a machine answers its provider early in the boot, before systemd has started much.
         let hostKey = try await eventually(
             "\(machine.name) accepts the operator's SSH key", within: .seconds(60) * testbed.slowdown,
             every: .milliseconds(200)

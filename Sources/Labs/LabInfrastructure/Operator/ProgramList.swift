@@ -14,7 +14,7 @@ package struct ProgramList {
     private static let machineMark = "machine "
     private static let fileMark = "file "
 
-    /// How its file's name begins; it has no secret, and is too long to be searched after every step.
+    /// The prefix of the list's file name; the search for secrets skips this file, which is long and has none.
     static let prefix = ".programs-"
 
     /// The file's name, which tells this profile's list from those of other images, tools and provisioners.
@@ -44,7 +44,7 @@ package struct ProgramList {
         try SharedPath("\(testbed.sandbox.safe)/\(name)").replace(with: Array(lines.sorted().joined().utf8))
     }
 
-    /// A folder that cannot be read, or a share that hangs, makes the list shorter and does not fail the build.
+    /// The command that lists a machine's files; an unreadable folder or a hanging share only makes the list shorter.
     private static var listFiles: [String] {
         let pruned = MachineFiles.unlisted.map { "-path \($0)" }.joined(separator: " -o ")
         let script = """

@@ -2,14 +2,14 @@ import Basics
 import Foundation
 
 extension SecretStore {
-    /// What others could read in it, in words; empty if files have mode 0600 and folders 0700, or if it is gone.
+    /// What other users could read in the store; empty if files have mode 0600 and folders 0700, or the store is gone.
     package func problems() throws -> [String] {
         // Certificates and public keys are not secret.
         let guarded = try names().filter { !$0.hasSuffix(".pem") && !$0.hasSuffix(".pub") }
         return ([folder] + guarded.map { "\(folder)/\($0)" }).compactMap(Self.problem)
     }
 
-    /// The paths of all that is in it.
+    /// The relative paths of all files and folders in the store.
     package func names() throws -> [String] {
         guard let names = FileManager.default.enumerator(atPath: folder) else {
             guard FileManager.default.fileExists(atPath: folder) else { return [] }

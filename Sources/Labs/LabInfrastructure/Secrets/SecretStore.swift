@@ -7,16 +7,16 @@ public struct SecretStore: Sendable {
     /// The folder on this host.
     public let folder: String
 
-    /// Shorter values are names and settings, whose redaction would garble the evidence.
+    /// Shorter values count as names or settings and not as secrets, because redacting them would garble the evidence.
     private static let shortestInAFile = 8
     private static let shortestUnderAKey = 12
-    /// The secrets of each file, by its path and its text; each case of a run has the same ones.
+    /// A cache of the secrets in each file, by its path and text, since all cases of a run have the same files.
     private static let known = Memo<[(String, String)]>()
 
     /// The secret store in a folder.
     public init(folder: String) { self.folder = folder }
 
-    /// Whether a profile with a manifest made it: only such a one keeps the operator's SSH key here.
+    /// Whether the store belongs to a profile with a manifest; only such a store has the operator's `ssh` folder.
     package var isOfAManifest: Bool { HostFiles.isFolder("\(folder)/\(OperatorSide.ssh)") }
 
     /// Every secret in it, by name: a file's path with `-` for `/`, followed by the keys that lead to a value in it.
@@ -28,11 +28,11 @@ public struct SecretStore: Sendable {
         where !HostFiles.isFolder("\(folder)/\(path)") && !path.hasPrefix(ProgramList.prefix)
             && path != InstalledFiles.fileName
         {
-            // Plays may have left a whole program in the operator's home.
+            // Skip files over 1 MiB in the operator's home, where plays may have left a whole program.
             let size =
                 try FileManager.default.attributesOfItem(atPath: "\(folder)/\(path)")[.size] as? Int ?? 0
             if path.hasPrefix("home/"), size > 1 << 20 { continue }
-            // Whoever runs in the sandbox can write here, and `SharedPath` follows no link of theirs.
+            // Any process in the sandbox can write here, so read with `SharedPath`, which follows no links.
             let text = try SharedPath("\(folder)/\(path)").text()
             for (name, value) in Self.known("\(path)\0\(text)", { _ in Self.secrets(in: text, named: path) })
             {
@@ -61,13 +61,13 @@ public struct SecretStore: Sendable {
 
     /// The keys and values in a line of a file such as `.env`, `.my.cnf`, `.netrc`, `.pgpass` or `.git-credentials`.
     private static func settings(in line: Substring) -> [(key: String, value: String)] {
-        // The store is read after every step, and these expressions are too slow for each line of a long file.
+        // A cheap check first: the store is read after every step, and the patterns below are too slow for every line.
         let hasMark = line.utf8.contains { $0 == UInt8(ascii: "=") || $0 == UInt8(ascii: "@") }
         guard hasMark || line.utf8.count(where: { $0 == UInt8(ascii: ":") }) > 3 || line.contains("password")
         else {
             return []
         }
-        // Where the form says that it is a password, no key does.
+        // In `.netrc`, URLs and `.pgpass`, a password is recognized by its position and has no key.
         let passwords = [
             line.firstMatch(of: /(?:^|\s)password\s+"?([^\s"=]+)/)?.1,
             line.firstMatch(of: /:\/\/[^\/\s:@]*:([^\/\s@]+)@/)?.1,
@@ -80,7 +80,7 @@ public struct SecretStore: Sendable {
         return passwords.compactMap { $0.map { ("password", String($0)) } } + [assigned].compactMap(\.self)
     }
 
-    /// The secrets at or below a node; `key` is the one that says whether they are any.
+    /// The secrets at or below a node; the name `key` decides whether its values count as secrets.
     private static func values(in node: YAMLNode, named name: String, under key: String?) -> [(
         String, String
     )] {
@@ -94,7 +94,7 @@ public struct SecretStore: Sendable {
             }
         }
         return ((try? node.entries()) ?? []).flatMap { entry in
-            // Below `passwords`, the keys name the owners.
+            // In `passwords: {alice: …}`, the key `alice` only names the owner, so keep judging by `passwords`.
             let isOwner =
                 key.map(namesASecret) == true && !namesASecret(entry.key) && !namesASetting(entry.key)
             return values(in: entry.value, named: "\(name).\(entry.key)", under: isOwner ? key : entry.key)
@@ -103,7 +103,7 @@ public struct SecretStore: Sendable {
 
     private static func isSecret(_ value: String, under key: String) -> Bool {
         guard namesASecret(key), !value.hasPrefix("/") else { return false }
-        // A password may be short or have spaces, but one such as `postgres` is also a name in the evidence.
+        // A password may be short or have spaces, unless it is a lowercase word like `postgres`, which is also a name.
         if key.lowercased().contains("pass"), !value.allSatisfy(\.isLowercase), !value.contains("\n") {
             return value.trimmingCharacters(in: .whitespaces).count >= shortestInAFile
         }

@@ -4,7 +4,7 @@ import Foundation
 
 /// The operator's folder with real backups.
 ///
-/// It is named in git's own configuration, which no commit can change. A file that git only ignores could be added by one.
+/// It is named in git's own configuration, which no commit can change; a commit could add a file that git only ignores.
 struct BackupFolder: Sendable {
     /// A regular file in it, or a folder such as a repository of restic or Borg.
     struct File: Equatable {
@@ -49,9 +49,9 @@ struct BackupFolder: Sendable {
         return File(name: name, modified: modified, bytes: bytes.intValue)
     }
 
-    /// A folder is as old as its newest file; nil if it has none.
+    /// A folder as one backup, dated by its newest file; nil if it has no file.
     ///
-    /// One with a socket or a pipe does not count either: even mounted read-only, that would be a way out of the sandbox.
+    /// Also nil if it has a socket or a pipe: even mounted read-only, that would be a way out of the sandbox.
     private func folder(_ name: String) -> File? {
         var inside: [File] = []
         for below in ((try? FileManager.default.subpathsOfDirectory(atPath: "\(path)/\(name)")) ?? [])

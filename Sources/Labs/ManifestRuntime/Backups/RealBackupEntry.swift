@@ -43,14 +43,14 @@ package struct RealBackupEntry: Sendable {
                 "the backup is stale: the newest, \(file.name), is \(age.asTime) old, and `maxAge` is \(maxAge.asTime)"
             )
         }
-        // Such a file would be the newest and fresh for as long as it lies there.
+        // Refuse a file dated in the future: it would count as the newest and as fresh for as long as it is there.
         guard age > -300 else {
             throw DrillEnding.unproven(
                 "the age of the backup \(file.name) is not known, since its time is \((-age).asTime) in the future"
             )
         }
         let digest = try await Disk.onOwnThread {
-            // A repository may have terabytes, of which a restore reads little.
+            // For a folder, hash only its listing: a repository may have terabytes, of which a restore reads little.
             try file.listing.map { SourceDigest.of(content: Data($0.utf8)) }
                 ?? FileDigest.sha256(of: "\(folder.path)/\(file.name)")
         }
@@ -65,7 +65,7 @@ final class BackupMounts: Sendable {
 
     var mounts: [Mount] { found.withLock(\.self) }
 
-    /// Finds the files, which are shown from now on.
+    /// Finds the backup files, which are mounted on the operator's side from now on.
     func open(_ entries: [RealBackupEntry], ofProfileIn profile: String) async throws -> RealBackups {
         let folder = try await BackupFolder(forRepositoryOf: profile)
         var files: [Verdict.Backup] = []

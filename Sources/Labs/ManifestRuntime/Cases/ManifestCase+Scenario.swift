@@ -39,7 +39,7 @@ extension ManifestCase {
             return try await system.backups.open(
                 realBackups, ofProfileIn: profile.folderInClone ?? profile.folder)
         }
-        // Production's backup lacks the clients' table. A new one may stand for it only once `expect` has found the data.
+        // Production's backup lacks the clients' table, so create it again, but only after `expect` has found the data.
         guard !expect.probes.isEmpty, let findData = scenario.expect else { return }
         scenario.expect = {
             let seen = try await findData()

@@ -12,12 +12,12 @@ final class ManifestFault: RecheckedFault {
     private let testbed: Testbed
     private let lasting: LastingFaults
     private let argo: ArgoReactions?
-    /// Why a `confirm` might have held before the fault too; only `schema: 1` goes on then.
+    /// Why a `confirm` may have held even before the fault; only `schema: 1` continues despite this doubt.
     private let earlyDoubt = Mutex<String?>(nil)
-    /// Whether a probe or an expectation failed while the fault was there; only `schema: 1` asks.
+    /// Whether a probe or an expectation failed while the fault was there; checked only for `schema: 1`.
     private let isSeenOtherwise = Atomic(false)
     private let hasStruck = Atomic(false)
-    /// The broken folders that their services have left.
+    /// The broken folders that their services no longer use.
     private let deserted = Mutex<Set<String>>([])
 
     init(of one: ManifestCase, in system: ManifestSystem) {
@@ -36,13 +36,13 @@ final class ManifestFault: RecheckedFault {
     var vantage: String { of.confirm.map(\.probe.summary).joined(separator: "; ") }
     var bystanders: Set<String> { of.entry.keepsWorking }
 
-    /// Runs the case's preparations, and checks that nothing which is to confirm the fault holds without it.
+    /// Runs the case's preparations, and checks that no `confirm` probe already holds before the fault.
     func prepare() async throws {
         for action in of.prepare {
             try await action.prepare(in: testbed)
             try await perform(action)
         }
-        // A log still shows an earlier strike, which does no harm if another probe sees the new one.
+        // If the fault is injected again, a log still shows the first time; skip such probes if another sees the new one.
         let hasHistory = hasStruck.load(ordering: .relaxed) && !of.confirm.allSatisfy(\.readsHistory)
         for one in of.confirm where !(hasHistory && one.readsHistory) {
             switch try await one.ask(in: testbed) {
@@ -117,7 +117,7 @@ final class ManifestFault: RecheckedFault {
             case .none(let error):
                 doubt = "\(one.probe.summary) gives no answer, so the fault may still be there (\(error))"
             case .holds(let seen):
-                // A component's probe has no history, and no manifest of the first schema could rely on it.
+                // A component's own probe never reads history and no `schema: 1` manifest relies on it, so fail at once.
                 if one.probe is OwnProbe {
                     throw FaultRemains(seen, folder: one.folder.map { ($0.machine, $0.path) })
                 }

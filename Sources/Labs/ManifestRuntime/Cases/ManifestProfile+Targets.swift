@@ -63,7 +63,7 @@ extension ManifestProfile {
 }
 
 extension ManifestCase {
-    /// What its fault names.
+    /// The paths, databases, claims and machines that the case's fault names.
     package var targets: Targets {
         var found = Targets()
         for (action, node) in zip(inject, entry.inject) {

@@ -5,7 +5,7 @@ import LabInfrastructure
 import Machines
 import Operator
 
-/// Tells what the sandbox lacks from what a runbook has done wrong.
+/// Finds out whether a step failed because the sandbox lacks something, and not because the runbook is wrong.
 extension ManifestSystem {
     func lack(shownBy step: StepRecord) async -> Explanation? {
         let lack = SandboxLack(
@@ -18,13 +18,13 @@ extension ManifestSystem {
     }
 }
 
-/// What production has and a sandbox has not.
+/// Something that production has and a sandbox lacks.
 struct SandboxLack {
     /// Whether the repository has files of variables that no sandbox gets.
     let hasSecretVariables: Bool
     /// The names of the programs that the healthy lab had; nil if they are not known.
     let programs: Set<String>?
-    /// The names that the lab has asked for, and that lead nowhere in it.
+    /// The host names that the lab has looked up, and that do not resolve in it.
     let refusedNames: [String]
 
     /// What has made a step fail, and how to supply it; nil if the runbook is to blame.

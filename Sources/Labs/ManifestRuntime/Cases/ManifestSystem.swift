@@ -13,7 +13,7 @@ import Surveys
 struct ManifestSystem: SurveyedSystem {
     let profile: ManifestProfile
     let testbed: Testbed
-    /// If a change has made it this profile's lab, the profile that it was built from; stores and surveys stay that one's.
+    /// After a change was applied, the profile that the lab was built from; its stores and surveys are still the ones used.
     var base: ManifestProfile?
     let lasting = LastingFaults()
     let backups = BackupMounts()
@@ -139,7 +139,7 @@ struct ManifestSystem: SurveyedSystem {
         return machines
     }
 
-    /// Somebody waits for the verdict on a change, so this gives up as soon as a service is certain to stay broken.
+    /// Reboots while a change is judged; a person is waiting, so it gives up once a service is certain to stay broken.
     private func restartAroundChange(_ machines: [String], within timeout: Duration) async throws {
         async let earlier = try? services(since: [Service].memory, onlyDeaths: true)
         let running = try await RunningUnits(in: testbed)
@@ -180,7 +180,7 @@ struct ManifestSystem: SurveyedSystem {
         }
     }
 
-    /// What the lab has asked for outside, and has not got.
+    /// The downloads and host names that the sandbox has refused, as a log.
     private func refusals() async -> [JournalEntry.Logged] {
         guard let lines = await (try? Downloads(of: profile.manifest))?.refusals(in: sandbox), !lines.isEmpty
         else { return [] }
@@ -204,14 +204,14 @@ struct ManifestSystem: SurveyedSystem {
 }
 
 extension String {
-    /// PostgreSQL logs a statement that fails, also one that sets a leased password.
+    /// The text without SQL passwords: PostgreSQL logs a failed statement, even one that sets a leased password.
     fileprivate var withoutLoggedPasswords: String {
         replacing(/(?i)(password +)'[^']*'/) { "\($0.1)[redacted:password]" }
     }
 }
 
 extension ManifestProfile {
-    /// The lab of a base, with the probes of this profile.
+    /// The lab that was built from `base`, checked with the probes of this profile.
     package func system(in sandbox: Sandbox, changedFrom base: Self) throws -> any SurveyedSystem {
         ManifestSystem(profile: self, testbed: try testbed(in: sandbox), base: base)
     }

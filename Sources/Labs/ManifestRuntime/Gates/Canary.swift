@@ -5,7 +5,7 @@ import LabComponents
 import Runbooks
 import StrictYAML
 
-/// The gate `Canary`: a runbook for a new app is followed, and the app's chain of names is checked link by link.
+/// The gate `Canary`: follows a runbook that adds a new app, then checks a chain of probes ("links") in order.
 ///
 /// The section is also judged as a change, so it must not harm the other apps.
 struct Canary: GateComponent {

@@ -8,7 +8,7 @@ package protocol GateComponent: Sendable {
     static var summary: String { get }
     /// Whether it also runs in a lab that is not as `parity.yml` declares.
     static var judgesDrift: Bool { get }
-    /// Files and folders of the profile that only it reads, so that their edits need no new checkpoint.
+    /// Files and folders of the profile that only this gate reads, so that their edits need no new checkpoint.
     var plannedOnly: [String] { get }
     /// The title of the section with which it changes the lab, and which is judged as a change; nil if it has none.
     var changingSection: String? { get }

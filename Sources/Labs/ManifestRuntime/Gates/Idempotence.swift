@@ -14,7 +14,7 @@ struct Idempotence: GateComponent {
     /// One way to run a playbook.
     enum Mode: String, CaseIterable {
         case check = "in check mode"
-        /// Check mode skips commands, so only this shows whether they change anything.
+        /// A real second run; check mode skips commands, so only this shows whether they change anything.
         case real = "run again"
 
         var options: [String] { self == .check ? ["--check", "--diff"] : ["--diff"] }
@@ -27,7 +27,7 @@ struct Idempotence: GateComponent {
 
     func check(_ run: CheckRun, of profile: ManifestProfile, in testbed: Testbed) async throws {
         guard !profile.playbooks.isEmpty else { throw DrillEnding.unproven("`provision` has no playbook") }
-        // A play may ask a server on every run, as `get_url` does.
+        // Allow downloads, because a play may contact a server on every run, as `get_url` does.
         let downloads = try Downloads(of: profile.manifest)
         if downloads.configuration != nil {
             await run.note("The plays could reach the hosts under `downloads`.")
@@ -71,7 +71,7 @@ struct Idempotence: GateComponent {
         }
         guard exit == 0, results.unfinished.isEmpty else {
             let why = results.unfinished.isEmpty ? ["exit status \(exit)"] : results.unfinished
-            // A verdict's reason has only the first line.
+            // Put the summary on the first line, because a verdict's reason shows only that line.
             let (summary, details) = results.cause(log: log)
             let seen = "\(why.joined(separator: ", "))\(summary.map { ": \($0)" } ?? "")\n\(details)"
             return [Verdict.Check(name: name, holds: false, seen: seen)] + tasks

@@ -5,7 +5,7 @@ package import LabComponents
 import Machines
 package import StrictYAML
 
-/// The gate `Parity`: what runs in the lab is what `parity.yml` declares, and so is each difference from prod's facts.
+/// The gate `Parity`: the lab runs what `parity.yml` declares, and that file declares every difference from production.
 package struct Parity: GateComponent {
     package static let summary = "the lab is as parity.yml declares"
     package static let judgesDrift = true
@@ -64,7 +64,7 @@ package struct Parity: GateComponent {
         }
     }
 
-    /// What a list with commas lacks and has in excess, in brackets; empty if neither text is such a list.
+    /// How two comma-separated lists differ, as ` (missing: a; undeclared: b)`; empty if neither text is a list.
     static func difference(of seen: String, from expected: String) -> String {
         let has = seen.split(separator: ", ")
         let wanted = expected.split(separator: ", ")

@@ -3,7 +3,7 @@ import DrillManifest
 import Evidence
 import StrictYAML
 
-/// What runs in production, as its operator has read it there: a version for each of some components of `parity.yml`.
+/// The versions that the operator has found in production, for some of the components of `parity.yml`.
 package struct ProdFacts: Sendable {
     private let facts: [(component: String, version: String)]
 

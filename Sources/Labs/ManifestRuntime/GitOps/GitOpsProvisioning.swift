@@ -5,11 +5,11 @@ import LabComponents
 import LabInfrastructure
 import Machines
 
-/// The built-in base, which gets a project only after a restore, so that an edit never builds the machines again.
+/// Provisions the built-in base, and deploys the project only after a restore, so that an edit never rebuilds the machines.
 ///
-/// On a lab that was saved with its deployment, that leaves only the differences to do.
+/// If the lab was saved with a deployment, only the differences are deployed.
 struct GitOpsProvisioning: StagedProfile {
-    /// The machines, with only the probes that need no Application.
+    /// The provisioning of the machines alone, with only the probes that need no Application.
     let base: ManifestProvisioning
     let profile: ManifestProfile
     let gitOps: GitOps
@@ -36,7 +36,7 @@ struct GitOpsProvisioning: StagedProfile {
     func handOver(_ sandbox: Sandbox) async throws {
         let authorities = PublicAuthorities(sandbox: sandbox.folder)
         try await authorities.collect()
-        // It signs the certificate of the Ingresses.
+        // Trust the lab's CA, which signs the certificate of the Ingresses.
         try await authorities.include(SharedPath("\(sandbox.safe)/ca.pem").text(), as: "lab")
         let testbed = try profile.testbed(in: sandbox)
         let settle = profile.manifest.settle

@@ -13,7 +13,7 @@ extension ManifestProfile {
     /// Runs the manifest's own `provision` on a deployed base, unless that has succeeded in this lab.
     package func provisionOnce(in sandbox: Sandbox, progress: BringUp) async throws {
         let testbed = try testbed(in: sandbox)
-        // A saved lab keeps this folder.
+        // The marker is in a folder that a saved lab keeps.
         let mark = SharedPath("\(testbed.root.home)/.cache/gitops/provisioned")
         guard !afterDeployment.isEmpty, try !mark.exists() else { return }
         for step in afterDeployment {
@@ -22,7 +22,7 @@ extension ManifestProfile {
         try mark.replace(with: [UInt8]())
     }
 
-    /// Adds all that a saved deployment is made from.
+    /// Adds everything that a saved deployment depends on to a cache key.
     func addDeployedInputs(to key: inout CacheKey) throws {
         guard let gitOps, let tree = manifest.files.tree else { return }
         for name in ["schema", "gitops", "buckets", "provision"] {
@@ -44,9 +44,9 @@ extension ManifestProfile {
         for archive in gitOps.archives { try key.add(archive, file: archive) }
     }
 
-    /// Takes out of `~/lab` what is not among those inputs, so that no chart or step can depend on it.
+    /// Removes the drill files from `~/lab`; they are not in the deployment's key, so no chart or step may depend on them.
     ///
-    /// A single file stays as an empty one, since a chart may name it. A restore then pushes it.
+    /// A single file is emptied instead, since a chart may name it. Its content is pushed after a restore.
     func withholdDrillFiles(in testbed: Testbed) async throws {
         let script =
             #"for path; do if [ -f "$path" ]; then rm -- "$path"; : >"$path"; else rm -rf -- "$path"; fi; done"#
@@ -55,7 +55,7 @@ extension ManifestProfile {
 
     private var ownSteps: String { afterDeployment.map(\.script).joined(separator: "\n") }
 
-    /// The files and folders that describe drills, whose edits should cost no deployment.
+    /// The files and folders that describe drills; editing them must not cause a new deployment.
     var drillFiles: [String] {
         ["RECOVERY_MAP.md", manifest.runbook.path, manifest.operatorSide.manualSteps].compactMap(\.self)
             + ProvisioningInputs.labFiles([], of: self).ofDrills(unlessIn: ownSteps)

@@ -8,7 +8,7 @@ import LabTools
 import Machines
 package import StrictYAML
 
-/// The fidelity gate `Plan`: each root module is planned in the sandbox, and its plan is held against the rules.
+/// The fidelity gate `Plan`: each root module is planned in the sandbox, and its plan is checked against the rules.
 package struct PlanGate: GateComponent {
     package static let summary =
         "no plan removes what is protected, or changes DNS outside the throwaway zone"
@@ -21,7 +21,7 @@ package struct PlanGate: GateComponent {
     package init(_ node: YAMLNode, _ components: Components) throws {
         let files = components.files
         var keys = try node.mapping(keys: Self.keys + ["from"])
-        // In a file of their own, the rules can be reserved for a person's decision.
+        // The rules may be in a separate file, so that changes to them can require a person's approval.
         if keys["from"] != nil {
             let path = try files.path(node.mapping(keys: ["from"]).require("from"))
             keys = try YAMLNode(contentsOf: "\(files.folder)/\(path)").mapping(keys: Self.keys)
@@ -32,7 +32,7 @@ package struct PlanGate: GateComponent {
         rules = try PlanRules(keys)
     }
 
-    /// The folders that nothing applies, relative to the profile's files.
+    /// The root modules that are only planned and never applied, relative to the profile's files.
     package var plannedOnly: [String] { roots.filter { $0.isPlannedOnly && $0.path != "." }.map(\.path) }
 
     package func check(_ run: CheckRun, of profile: ManifestProfile, in testbed: Testbed) async throws {

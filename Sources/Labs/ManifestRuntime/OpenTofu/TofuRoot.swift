@@ -15,13 +15,13 @@ package struct TofuRoot: Sendable {
 
     /// Its folder, relative to the profile's files.
     let path: String
-    /// A path in the sandbox, or one of the profile's files if it is only planned.
+    /// The state file: a path in the sandbox or, if the root is only planned, one of the profile's files.
     package let state: String
-    /// Whether nothing applies it, so that there is nothing to refresh its state from.
+    /// Whether the root is never applied, so that its state cannot be refreshed.
     package let isPlannedOnly: Bool
     /// Whether a command gives one of its variables, which may need the lab or its secrets.
     package let runsCommands: Bool
-    /// For each variable its name, `text` or `run`, and the text or the command.
+    /// Three words for each variable: its name, `text` or `run`, and the text or the command.
     private let environment: [String]
 
     init(_ node: YAMLNode, files: ProfileFiles) throws {
@@ -62,7 +62,7 @@ package struct TofuRoot: Sendable {
                 ["bash", "-euo", "pipefail", "-c", Self.script, "tofu", path, state, "\(!isPlannedOnly)"]
                     + environment, timeout: .seconds(300))
         } catch let error as DrillError {
-            // What it last printed may be the plan, with its secrets.
+            // Leave out the command's last output, which may be the plan with its secrets.
             throw DrillError("\(path) could not be planned: \(error.what)")
         }
         switch output.exit {
@@ -91,7 +91,7 @@ package struct TofuRoot: Sendable {
             ? "tofu failed and printed no error" : (errors.prefix(5) + more).joined(separator: "; ")
     }
 
-    /// The exit status of `plan.sh`.
+    /// The exit status of `plan.sh` when `tofu` itself has failed.
     private static let tofuFailed = 10
 
     private static let script = String(decoding: PackageResources.plan_sh, as: UTF8.self)

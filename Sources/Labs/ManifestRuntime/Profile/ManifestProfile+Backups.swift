@@ -4,9 +4,9 @@ import Evidence
 package import Runbooks
 
 extension ManifestProfile {
-    /// Says that production would lose more than a row of the map allows; nil if it would not, or nothing says so.
+    /// A warning if production's backup interval exceeds a row's loss budget; nil if it does not, or is not known.
     ///
-    /// A drill takes its backup seconds before the fault, so it keeps a loss budget that a nightly backup cannot.
+    /// A drill takes its backup seconds before the fault, so it can meet a loss budget that a nightly backup cannot.
     package func backupWarning(for row: RecoveryMap.Row) -> String? {
         guard let interval = manifest.production.backupEvery,
             cases.contains(where: { $0.declared.drill == row.drill && $0.losesWritesSinceBackup })

@@ -3,12 +3,12 @@ import Evidence
 import Foundation
 
 extension ManifestProfile {
-    /// SHA-256 of a case, the probes and the stores, with the files that they name as these are now.
+    /// The SHA-256 of a case, the probes and the stores, including the current content of the files that they name.
     func digest(drill: String, case name: String) throws -> String? {
         try checks().digest(drill: drill, case: name)
     }
 
-    /// The manifest's checks, with the files that they name as these are now.
+    /// The manifest's checks, including the current content of the files that they name.
     func checks() throws -> ManifestChecks {
         let root = manifest.files.folder
         // The same files that the gate finds at a commit.

@@ -6,12 +6,12 @@ import LabInfrastructure
 import Machines
 
 extension ManifestProfile {
-    /// Brings some files of `~/lab` to what they are now in the project or in a seeded clone; deleted ones are removed.
+    /// Updates some files of `~/lab` from the project or a seeded clone, and removes those that were deleted there.
     func update(_ files: [String], in testbed: Testbed) async throws {
         if inventoryFiles(among: files).isEmpty, !inventories.contains(where: files.contains) {
             try await OperatorHome.update(files, of: manifest, in: testbed)
         } else {
-            // A copy that is up to date goes too, since an earlier edit may just have been taken back.
+            // Send the inventory copies even if they are up to date, since an earlier edit may just have been undone.
             let copies = inventories.filter { manifest.files.tree?.paths.contains($0) == true }
             let variables = copiesWithGroupVariables.map(GroupVariables.folder)
             try await OperatorHome.update(

@@ -7,7 +7,7 @@ extension ManifestProfile {
         try await Downloads(of: manifest).open(in: sandbox)
     }
 
-    /// What the lab has asked for in vain, each with the line that would allow it; the newest come last.
+    /// The requests that the sandbox has refused, each with the manifest line that would allow it; the newest come last.
     package func refusedDownloads(in sandbox: Sandbox) async -> [String] {
         await (try? Downloads(of: manifest))?.refusals(in: sandbox) ?? []
     }

@@ -4,7 +4,7 @@ import Evidence
 import Foundation
 import LabInfrastructure
 
-/// Gives a sandbox the variables that the user's files have now, whether or not he has refreshed the inventory's copy.
+/// Gives a sandbox the current variables of the user's files, even if the inventory's copy has not been refreshed.
 extension ManifestProfile {
     /// Production's inventory; nil if the manifest names none.
     private var inventorySource: InventorySource? {
@@ -12,27 +12,27 @@ extension ManifestProfile {
         return manifest.production.inventory.map { InventorySource($0, in: manifest.files.folder) }
     }
 
-    /// Those of its inventories that were made from production's.
+    /// The profile's inventories that were generated from production's.
     private var inventoryCopies: [String] {
         inventories.filter {
             HostFiles.text("\(manifest.files.folder)/\($0)")?.contains(InventorySource.label) == true
         }
     }
 
-    /// The copies beside which a sandbox gets a `group_vars`; one that the user has put there stays as it is.
+    /// The inventory copies that get a generated `group_vars` beside them, which are those without one of the user's own.
     var copiesWithGroupVariables: [String] {
         inventoryCopies.filter {
             manifest.files.tree?.paths(at: GroupVariables.folder(beside: $0)).isEmpty == true
         }
     }
 
-    /// What stands for the edits since its inventories were written; nil if there are none.
+    /// A digest of production's inventory if it was edited after the copies were written; otherwise nil.
     var stampOfEditedVariables: String? {
         guard let source = inventorySource, let tree = manifest.files.tree else { return nil }
         return inventories.contains { source.isNewer(than: $0, in: tree) } ? source.stamp(in: tree) : nil
     }
 
-    /// Those of some files, deleted ones too, from which its inventories are made.
+    /// Those of the given files, including deleted ones, that the inventory copies are generated from.
     package func inventoryFiles(among files: [String]) -> [String] {
         guard let source = inventorySource, let tree = manifest.files.tree, !inventoryCopies.isEmpty else {
             return []
@@ -41,7 +41,7 @@ extension ManifestProfile {
         return files.filter { $0.lies(in: places) }
     }
 
-    /// The texts of its outdated inventories and of their `group_vars`, by their paths; the user's files stay as they are.
+    /// New texts for the outdated inventory copies and for their `group_vars`, by path; the user's files are not changed.
     ///
     /// - Throws: An error if production's inventory cannot be read, or has a host that the manifest does not guard.
     package func derivedInventories() async throws -> [String: String] {
@@ -61,7 +61,7 @@ extension ManifestProfile {
     {
         let outdated = inventories.filter { source.isNewer(than: $0, in: tree) }
         guard let copy = outdated.first else { return [:] }
-        // No commit would show with which values a verdict was made.
+        // Refuse an ignored inventory: no commit would show which values a verdict was made with.
         guard !tree.paths(following: source.path).isEmpty else {
             throw DrillError(
                 "git ignores \(source.path), and it or its variables have changed since \(copy) was made",

@@ -8,7 +8,7 @@ import StrictYAML
 extension ManifestProfile {
     /// The Debian packages that apt finds in its lab: those under `image.offers`, and those that its plays name.
     ///
-    /// If Ansible cannot read the plays, they add none. Their run then says what is wrong.
+    /// If Ansible cannot read the plays, they add no packages; running them then shows what is wrong.
     package func offeredPackages(cache: Cache) async throws -> [String] {
         let listed = manifest.image.offers
         guard let tree = manifest.files.tree, gitOps == nil, !playbooks.isEmpty, !reachesDebiansMirror,

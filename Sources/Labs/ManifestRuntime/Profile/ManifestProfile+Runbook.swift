@@ -5,7 +5,7 @@ package import Machines
 package import Runbooks
 
 extension ManifestProfile {
-    /// Its hosts, its variables and, if a checkpoint is in the cache, its programs; nothing is built or fetched.
+    /// What the runbook check knows: hosts, variables and, if a checkpoint is cached, programs; nothing is built or fetched.
     package func checked(cache: Cache?) -> CheckedProfile {
         var profile = CheckedProfile()
         let beside: [String] =
@@ -14,7 +14,7 @@ extension ManifestProfile {
         profile.hosts =
             plan.machines.flatMap { [$0.name, $0.address] } + manifest.machines.flatMap(\.aliases)
             + hostsDuringDrills + beside
-            // Which of them have an Ingress is known only once the charts are deployed.
+            // Accept all of production's names: which have an Ingress is known only once the charts are deployed.
             + (gitOps == nil ? [] : manifest.production.names)
         profile.variables = Set(operatorSide.environment.keys)
         profile.stoppingWeight = manifest.version.stoppingWeight

@@ -15,7 +15,6 @@ import StrictYAML
 package struct ManifestProfile: OwnProfile {
     /// Its name in RECOVERY_MAP.md and in verdicts.
     package let name: String
-    /// Its manifest.
     package let manifest: ProfileManifest
     /// Its files, with the clones that it seeds.
     package let profileFiles: ProfileFiles
@@ -25,7 +24,7 @@ package struct ManifestProfile: OwnProfile {
     /// The capabilities that its plays need, and so all its cases.
     let needs: Set<Capability>
     let steps: [ProvisioningStep]
-    /// All that those steps run, after what makes the machines' further disks.
+    /// The provisioners of all steps, preceded by the one that adds the machines' further disks.
     let provisioners: [any Provisioner]
     let afterDeployment: [ShellCommand]
     let afterBoot: [any Action]
@@ -42,7 +41,7 @@ package struct ManifestProfile: OwnProfile {
     package let gitOps: GitOps?
     /// Whether a change is applied to its lab, so that its surveys read more.
     package var isBaseOfChange = false
-    /// For such a base, the profile's folder in the user's own clone, whose settings name the real backups.
+    /// If `isBaseOfChange`, the profile's folder in the user's own clone, whose git settings name the real backups.
     package var folderInClone: String?
 
     /// Decodes everything that a manifest names, so that a mistake shows before anything starts.
@@ -108,7 +107,7 @@ package struct ManifestProfile: OwnProfile {
 
     /// The file of the runbook that is drilled.
     package var runbookPath: String { source.path }
-    /// What stands beside that runbook.
+    /// The settings with which that runbook is read.
     package var runbookSettings: RunbookSettings { source.settings }
 
     package var playbooks: [AnsiblePlaybook] { provisioners.compactMap { $0 as? AnsiblePlaybook } }
@@ -119,10 +118,10 @@ package struct ManifestProfile: OwnProfile {
         return Set((playbooks + ofChanges).map(\.inventory)).sorted()
     }
 
-    /// The arguments of `ansible-playbook` for each of its playbooks, which comes last.
+    /// The arguments of `ansible-playbook` for each playbook; the playbook's path is the last argument.
     package var playbookArguments: [[String]] { playbooks.map(\.arguments) }
 
-    /// What the operator's Ansible needs in his root, and whether all of that has been downloaded.
+    /// The mounts and variables that the operator's Ansible needs, and whether all of it has been downloaded.
     package func ansible(from cache: Cache) throws -> (
         mounts: [Mount], environment: [String: String], isComplete: Bool
     ) {
@@ -228,7 +227,7 @@ package struct ManifestProfile: OwnProfile {
                 "the base \(BuiltInBase.threeNodes) runs only on containers, since VMs share no folder",
                 next: "do not set a provider, or write `base: \(BuiltInBase.oneNode)`")
         }
-        // Otherwise this would show only after the machines have been built.
+        // Check for squid now, or its absence would show only after the machines have been built.
         if hasMachines, manifest.downloads != nil { try HostProgram.squid.checkInstalled() }
         let inventories = try await derivedInventories()
         let tools = try await ToolStore(cache: cache, manifest: manifest).fetch(progress: progress)
@@ -253,7 +252,7 @@ package struct ManifestProfile: OwnProfile {
             progress: progress)
     }
 
-    /// Throws for the first TODO among the keys that only drills need, or among the others.
+    /// Throws for the first TODO under `probes`, `stores` or `drills` if `ofDrills`, or else for the first one elsewhere.
     private func refuseUnfinished(ofDrills: Bool) throws {
         let all = try manifest.document.anyMapping()
         let lines = Set(["probes", "stores", "drills"].flatMap { all[$0]?.leaves ?? [] }.map(\.line))

@@ -4,11 +4,10 @@ import DrillManifest
 import LabInfrastructure
 package import Machines
 
-/// The machines of a bring-up that has failed, on which an edited profile can go on.
+/// A failed build of a lab, whose machines are kept so that provisioning can resume after the profile is edited.
 ///
-/// They never become a checkpoint, because they have seen plays that no commit has.
+/// The machines never become a checkpoint, because they have run plays that are in no commit.
 package actor FailedBuild {
-    /// The machines.
     package nonisolated let sandbox: Sandbox
     private let kept: BuildKeeper.Kept
     private let original: ManifestProfile
@@ -17,7 +16,7 @@ package actor FailedBuild {
     /// The host's folder with the packages that the machines were last given in place of their image's.
     private var offered: String?
 
-    /// Takes the machines over; nil if they are no manifest's, or the operator cannot log in to them yet.
+    /// Takes over the kept machines; nil if they were not built from a manifest, or the operator cannot log in to them yet.
     package init?(_ kept: BuildKeeper.Kept) {
         guard let lab = kept.builder.manifestLab,
             kept.isProvisioned || ProvisioningRecord.read(in: kept.sandbox) != nil
@@ -32,12 +31,12 @@ package actor FailedBuild {
     /// The file with all that the playbooks have printed; nil if none has run on these machines.
     package nonisolated var playLog: String? { [sandbox.log(AnsiblePlaybook.fullLog)].first(where: exists) }
 
-    /// What an edited profile has that these machines cannot be given, such as `image`; nil if they can go on.
+    /// The edited part of the profile that needs new machines, such as `image`; nil if the build can resume on these.
     package func difference(from builder: CheckpointBuilder) -> String? {
         guard let edited = builder.manifestLab?.profile else { return "the profile" }
         let old = kept.builder
         let new = builder
-        // Other offers can be delivered.
+        // A change of `image.offers` does not count, because new offers can be delivered to running machines.
         var image = old.image
         if old.image?.hasOwnIndex == new.image?.hasOwnIndex { image?.offers = new.image?.offers ?? [] }
         let isSame: KeyValuePairs = [
@@ -75,6 +74,6 @@ package actor FailedBuild {
 }
 
 extension CheckpointBuilder {
-    /// What it builds, if a manifest describes that.
+    /// The provisioning that this builder runs; nil if the profile has no manifest.
     fileprivate var manifestLab: ManifestProvisioning? { profile as? ManifestProvisioning }
 }

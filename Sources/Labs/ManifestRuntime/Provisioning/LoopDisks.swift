@@ -4,13 +4,13 @@ import Machines
 
 /// Gives machines the further disks that a manifest names, as loop devices over files on their first disk.
 ///
-/// So these disks are part of every checkpoint, and lose their unflushed writes with the first.
+/// These disks are thus part of every checkpoint, and lose their unflushed writes together with the first disk.
 struct LoopDisks: Provisioner {
     let machines: [ProfileManifest.MachineEntry]
 
     var summary: String { "add the machines' disks" }
 
-    /// A device node cannot have partitions under another name, so udev links each of them.
+    /// Adds one disk; a loop device's partitions keep the loop device's name, so udev links them under the disk's name.
     private static let script = String(decoding: PackageResources.loop_disk_sh, as: UTF8.self)
 
     func provision(_ testbed: Testbed, progress: BringUp) async throws {

@@ -5,20 +5,20 @@ import Foundation
 import Machines
 
 extension ManifestProfile {
-    /// Where plays run: there, each file that is not in the checkpoint's key is empty.
+    /// The testbed in which plays run: each file that is not in the checkpoint's key appears empty there.
     ///
-    /// Otherwise a play could install such a file, and the old checkpoint would be drilled after an edit of it. They are
-    /// empty and not missing, so that a play which copies a folder with a README in it works.
+    /// Otherwise a play could install such a file, and the old checkpoint would be drilled after an edit of it. The files
+    /// are empty and not missing, so that a play which copies a folder with a README in it works.
     ///
-    /// - Parameter step: If it has `reads`, all other files are there and cannot be opened. If they were empty or
-    ///   missing, a play could silently build another lab than production's.
+    /// - Parameter step: If it has `reads`, all other files exist but cannot be opened. If they were empty or missing,
+    ///   a play could silently build another lab than production's.
     func viewOfPlays(in testbed: Testbed, for step: ProvisioningStep? = nil) throws -> Testbed {
         guard manifest.version.hidesDrillFilesFromPlays || step?.reads != nil else { return testbed }
         let inputs = ProvisioningInputs(of: self)
         let files = FileManager.default
         let all = inputs.all + filesOfClones
         let closed = Set(step?.undeclared(among: all) ?? [])
-        // A mount would follow a link, and what that leads to is hidden or not by its own path.
+        // Skip links: a mount would follow them, and each target is hidden or not according to its own path.
         let replaced = closed.union(inputs.hidden).filter {
             (try? files.destinationOfSymbolicLink(atPath: profileFiles.hostPath(of: $0))) == nil
         }
@@ -36,7 +36,7 @@ extension ManifestProfile {
         return testbed.with { $0.mounts += mounts }
     }
 
-    /// Some of all files, with a folder in the place of its files where it has no others: each mount takes time.
+    /// Replaces the files of a folder by the folder itself if `some` has all of them, because each mount takes time.
     private static func collapsing(_ some: Set<String>, among all: [String]) -> [String] {
         func ancestors(_ path: String) -> [String] {
             path.indices.filter { path[$0] == "/" }.map { String(path[..<$0]) }

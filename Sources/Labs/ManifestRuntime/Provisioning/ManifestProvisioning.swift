@@ -46,7 +46,7 @@ struct ManifestProvisioning: StagedProfile {
                 }
             }
         }
-        // Only the resolver knows these, so they are not part of a checkpoint. A bucket may be a name below its endpoint.
+        // Add these as wildcards, which only the resolver knows and no checkpoint has; a bucket may be a subdomain.
         plan.wildcards.merge(profile.manifest.serversBeside.filter { !$0.key.isAddress }) { own, _ in own }
         plan.production = profile.networks
         self.plan = plan
@@ -95,7 +95,7 @@ struct ManifestProvisioning: StagedProfile {
         }
     }
 
-    /// Goes on with machines on which an earlier attempt has failed; with `afterBoot`, it failed after a cold boot.
+    /// Resumes provisioning on the machines of a failed build; `afterBoot` says that it failed after a cold boot.
     func resume(_ sandbox: Sandbox, afterBoot: Bool, progress: BringUp) async throws {
         try WayIn.leave(to: profile.system(in: sandbox))
         try await Downloads(of: manifest).offer(in: profile.testbed(in: sandbox), progress: progress) {
@@ -105,7 +105,7 @@ struct ManifestProvisioning: StagedProfile {
             for step in profile.provisioners[..<skipped] { progress.note("\(step.summary): done before") }
             try await run(skipped..<profile.provisioners.count, in: testbed, progress: progress)
             if afterBoot { try await awaken(sandbox, progress: progress) }
-            // Somebody is waiting, and the lab has had its minutes already: `settle` is enough.
+            // Wait only for `settle`: a person is waiting, and the lab has already had minutes to start.
             try await waitUntilHealthy(sandbox, within: .zero, progress: progress)
             for line in await PullingPods(of: manifest).warnings(in: testbed) { progress.note(line) }
         }
@@ -114,7 +114,7 @@ struct ManifestProvisioning: StagedProfile {
     /// Runs some of the profile's provisioners, and records how far they get.
     private func run(_ part: Range<Int>, in testbed: Testbed, progress: BringUp) async throws {
         let complete = try ProvisioningRecord.complete(for: profile)
-        // Nil stands for what comes before the manifest's own steps.
+        // The step of each provisioner; nil for those that run before the manifest's own steps.
         let owners: [ProvisioningStep?] = profile.steps.flatMap { step in step.provisioners.map { _ in step }
         }
         let steps = Array(repeating: nil, count: profile.provisioners.count - owners.count) + owners
@@ -138,10 +138,10 @@ struct ManifestProvisioning: StagedProfile {
         try LeaveOut(of: manifest).keep(in: testbed, progress: progress)
     }
 
-    /// A step after a saved one expects the services that the earlier ones have left running.
+    /// Waits for the boot to end, because a step that follows a saved one expects the earlier steps' services to run.
     private func waitUntilBooted(_ testbed: Testbed) async throws {
         try await testbed.sandbox.everyMachine { machine in
-            // A unit that has failed, or that waits for a later step, is for the health check to judge.
+            // Ignore the result: the health check judges units that have failed or that wait for a later step.
             _ = try await testbed.run(
                 ["timeout", "120", "systemctl", "is-system-running", "--wait"], on: machine.name,
                 timeout: .seconds(150))
@@ -170,16 +170,16 @@ struct ManifestProvisioning: StagedProfile {
 
     func verifyHealthy(_ sandbox: Sandbox, deadline: Duration) async throws {
         let testbed = try profile.testbed(in: sandbox)
-        // Machines that go on from frozen memory are not awakened.
+        // Fill the home here too, because `awaken` is not called for machines that resume from saved memory.
         try await OperatorHome.fill(in: testbed)
         // The provider's deadline already allows for the speed of its machines.
         let timeout = max(deadline, manifest.settle * testbed.slowdown)
-        // A lab comes up before its probes are written. For a verdict, such a probe still fails.
+        // Skip probes that are still a TODO, so that a new lab can come up. In a drill they still fail.
         let written = profile.health.probes.filter {
             ($0.probe as? ShellCommand)?.script.hasPrefix("TODO") != true
         }
         do {
-            // The last probes mostly wait, and leave a processor free.
+            // Load the survey's readers meanwhile: the last probes mostly wait, and leave a processor free.
             async let readers: Void =
                 sandbox.site.isRestored && testbed.slowdown == 1 ? testbed.loadReaders() : ()
             _ = try await HealthCheck(probes: written).wait(in: testbed, within: timeout, together: false)

@@ -12,7 +12,7 @@ import Runbooks
 package struct ProvisioningInputs {
     /// Files and folders of this host, by name.
     package private(set) var paths: [String: String]
-    /// What their contents do not say: the manifest's keys, links, and which files are executable.
+    /// The inputs that are not file contents: the manifest's keys, links, and which files are executable.
     package private(set) var settings: String
     /// The profile's files, whether they are left out or not.
     package let all: [String]
@@ -48,7 +48,7 @@ package struct ProvisioningInputs {
     /// Whether provisioning could read a file, whose path is relative to the profile's files.
     package func includes(_ path: String) -> Bool { rebuilding.includes(path) }
 
-    /// What some files of a profile are to its lab.
+    /// Classifies some files of a profile by the role that they play for its lab.
     static func labFiles(_ paths: [String], of profile: ManifestProfile) -> LabFiles {
         let manifest = profile.manifest
         let top = profile.manifest.files.folder

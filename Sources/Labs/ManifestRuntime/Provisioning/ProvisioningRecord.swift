@@ -9,20 +9,20 @@ import Machines
 struct ProvisioningRecord: Codable {
     /// The digests of the steps that have succeeded, in their order.
     var done: [String] = []
-    /// Once all have: the digest of everything that they could read.
+    /// The digest of everything that the steps could read; nil until all of them have succeeded.
     var inputs: String?
 
     private static func file(of sandbox: Sandbox) -> String { "\(sandbox.folder)/provisioning.json" }
 
-    /// That of a sandbox; nil if no step has begun in it.
+    /// The record of a sandbox; nil if no step has begun in it.
     static func read(in sandbox: Sandbox) -> ProvisioningRecord? { saved(Self.self, at: file(of: sandbox)) }
 
     func write(in sandbox: Sandbox) throws { try save(self, at: Self.file(of: sandbox)) }
 
     /// How many of a profile's steps need not run again, given the record that it would leave if all succeeded.
     ///
-    /// After a step has failed, these are the steps before it, up to one that was edited itself. After all have
-    /// succeeded, nobody knows which of them reads an edited file.
+    /// After a failure, the steps before the failed one are skipped, up to the first that was edited. If all had succeeded
+    /// and any input has changed, none is skipped, because it is not known which step reads the edited file.
     func stepsToSkip(of complete: ProvisioningRecord) -> Int {
         if let inputs { return inputs == complete.inputs ? complete.done.count : 0 }
         return zip(done, complete.done).prefix { $0 == $1 }.count

@@ -28,14 +28,14 @@ struct ProvisioningStep: Sendable {
             + plays.flatMap(\.ownFiles) + (plays.isEmpty ? [] : [configuration ?? "ansible.cfg"])
     }
 
-    /// Those of some files that it must not read.
+    /// Those of the given files that the step must not read.
     func undeclared(among files: [String]) -> [String] {
         reads.map { reads in files.filter { !$0.lies(in: reads) } } ?? []
     }
 
-    /// The digest of itself and of all that it can learn about some files.
+    /// The digest of the step, and of everything that it can learn about these files.
     ///
-    /// It can list those that it cannot read, so their names count.
+    /// The step can list the files that it cannot read, so their names count too.
     func digest(with files: [String], of profile: ProfileFiles) throws -> String {
         var key = CacheKey()
         key.add("/step", string: node.canonicalText)
@@ -54,7 +54,7 @@ struct ProvisioningStep: Sendable {
         return key.digest
     }
 
-    /// An error of this step, which names the key to extend if it may come from a file that is not declared.
+    /// Adds advice to an error of this step, in case it failed on a file that its `reads` does not list.
     func explaining(_ error: DrillError, among files: [String]) -> DrillError {
         guard let declared = try? node.anyMapping()["reads"] else { return error }
         let text = "\(error.what)\n\(error.lastSeen ?? "")"
@@ -70,7 +70,7 @@ struct ProvisioningStep: Sendable {
 }
 
 extension ManifestProfile {
-    /// The first steps that say what they read; the lab is saved after each, unless it is the last of all.
+    /// The leading steps that have `reads`, without the very last step; the lab is saved after each of them.
     var savedSteps: ArraySlice<ProvisioningStep> { steps.dropLast().prefix { $0.reads != nil } }
 
     /// The files of `~/lab` that a step without `reads` could read.

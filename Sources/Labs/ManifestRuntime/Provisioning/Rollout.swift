@@ -20,7 +20,7 @@ package struct ManifestChange: Sendable {
     }
 }
 
-/// What a running lab needs so that it has some edited files, done the way production would do it.
+/// The steps that apply some edited files to a running lab, in the way that production would apply them.
 package struct Rollout: Sendable {
     private struct Stage {
         let name: String
@@ -38,7 +38,7 @@ package struct Rollout: Sendable {
     /// Whether the downloads are open already.
     private let hasDownloads: Bool
 
-    /// Finds the entry of `changes` for each file; one that has none, and that plays could read, needs all of `provision`.
+    /// Finds the entry of `changes` for each file; a file without one reruns all of `provision`, if plays could read it.
     ///
     /// - Parameters:
     ///   - files: The edited, new and deleted files, relative to the profile's files.
@@ -79,9 +79,9 @@ package struct Rollout: Sendable {
         self.stages = stages
     }
 
-    /// What is done, in order.
+    /// The names of the stages, in order.
     package var names: [String] { stages.map(\.name) }
-    /// The edited files that production takes.
+    /// The edited files that one of the stages applies.
     package var appliedFiles: [String] { stages.flatMap(\.files) }
     /// Whether nothing needs to be done.
     package var isEmpty: Bool { stages.isEmpty }
@@ -90,7 +90,7 @@ package struct Rollout: Sendable {
         stages.map(\.outage).max() ?? ProfileManifest.ChangeEntry.usualOutage
     }
 
-    /// Gives the operator's side the files as they are now, and returns where commands see them.
+    /// Copies the edited files to the operator's side, and returns the testbed in which commands see them.
     package func deliver(to sandbox: Sandbox) async throws -> Testbed {
         let testbed = try profile.testbed(in: sandbox)
         if profile.manifest.files.tree != nil {

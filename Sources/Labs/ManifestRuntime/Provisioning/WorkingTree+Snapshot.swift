@@ -38,8 +38,8 @@ extension WorkingTree {
                         texts: place.isEmpty ? texts : [:])
             }
         }
-        // The cache refuses an entry with links, since a sandbox could have left them. These are the user's own, and
-        // the key holds them, so they are added to the finished entry, by whoever comes first.
+        // The cache refuses an entry with links, since a sandbox could have left them. These links are the user's own and
+        // part of the key, so they are added to the finished entry, by whichever process comes first.
         for (path, target) in links {
             let link = URL(filePath: "\(entry.path)/files/\(path)")
             try files.createDirectory(at: link.deletingLastPathComponent(), withIntermediateDirectories: true)

@@ -45,7 +45,7 @@ struct ManifestBaseline: Sendable {
 
     /// The lines that each command prints.
     ///
-    /// An error has only the exit status, since a command's last words may be data.
+    /// An error has only the exit status, since a command's last output may contain data.
     func lines(in testbed: Testbed) async throws -> [[Substring]] {
         var printed: [[Substring]] = []
         for (name, command) in commands {

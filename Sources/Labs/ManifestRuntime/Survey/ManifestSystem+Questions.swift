@@ -47,7 +47,7 @@ extension ManifestSystem {
         return answers
     }
 
-    /// The replies by their places, which are asked side by side.
+    /// Sends the requests in parallel, and returns the replies by the place that was asked.
     private func replies(to requests: [QuestionRequest]) async throws -> [String: QuestionRequest.Reply] {
         try await withThrowingTaskGroup(of: (place: String, printed: String).self) { group in
             for request in requests {

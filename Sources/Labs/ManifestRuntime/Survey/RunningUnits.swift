@@ -3,7 +3,7 @@ import DrillEngine
 import Judges
 import Machines
 
-/// The units that ran before a reboot; if systemd has given one of them up, no wait makes the lab healthy.
+/// The units that ran before a reboot; if systemd gives up on one of them afterwards, waiting for health is useless.
 struct RunningUnits {
     private let testbed: Testbed
     private let names: Set<String>
@@ -17,7 +17,7 @@ struct RunningUnits {
             services.filter { $0.status?.state == .runs && $0.status?.isContainer == false }.map(\.name))
     }
 
-    /// Waits until the lab is healthy, or one of them has stayed failed for two rounds.
+    /// Waits until the lab is healthy; gives up early if one of the units is failed in two checks in a row.
     ///
     /// - Throws: `FailedBoot`.
     func awaitBoot(of system: some SurveyedSystem, within timeout: Duration) async throws {

@@ -9,7 +9,7 @@ extension Testbed {
     /// The units, containers and pods of the lab, with what has happened to them in the last so many seconds.
     func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service] {
         var names: Set<String> = []
-        // Several places may see the same pods.
+        // Remove duplicates: several machines may report the same pods.
         return try await askEverywhere {
             try await ask($0, for: Service.self, onlyDeaths ? "deaths" : "states", "\(seconds)")
         }
@@ -38,7 +38,7 @@ extension Testbed {
     ///
     /// It takes half a minute at most.
     func serviceLogs() async -> [JournalEntry.Logged] {
-        // That a machine gives no answer is said in the place of its own log.
+        // Ignore a machine that does not answer; the entry for its own log already says so.
         let logs = try? await askEverywhere {
             (try? await ask($0, for: JournalEntry.Logged.self, "logs")) ?? []
         }

@@ -17,7 +17,7 @@ extension Testbed {
     {
         let manifest = profile.manifest
         let machines = try await sandbox.runningMachines()
-        // A change may meet production's data.
+        // Allow more time for a change, because its lab may hold production's data.
         let seconds = (profile.isBaseOfChange ? 240 : 60) * slowdown
         var outside = SurveyRequest(
             withData ? [.kubernetes, .vault] : [.kubernetes], in: Self.outside, seconds: seconds, after: first
@@ -75,7 +75,7 @@ extension Testbed {
         }
     }
 
-    /// A machine that is too slow is named as unread; nil for one that is too broken to be asked.
+    /// One machine's traces; a machine that is too slow is marked as unread, and one that is too broken gives nil.
     private func traces(by request: SurveyRequest) async -> LabSurvey? {
         do {
             let found = try await ask(request, within: .seconds(60))
@@ -97,7 +97,7 @@ extension Testbed {
 
     /// The answers in the order of the requests, and after them those about the files of each machine.
     ///
-    /// Files come second. Only the API knows whose a volume is, and only a server knows where its data is.
+    /// Files come second, because only the API knows a volume's claim, and only a server knows where its data is.
     private func ask(
         _ requests: [SurveyRequest],
         thenFiles files: ((_ machine: String, _ own: LabSurvey, _ cluster: LabSurvey) -> SurveyRequest)? = nil
@@ -137,7 +137,7 @@ extension LabSurvey {
 }
 
 extension ProfileManifest {
-    /// The folders of its tools and offered packages, and those of a built-in base that have caches or are read as claims.
+    /// Folders that are not surveyed as data: tools, offered packages, and a built-in base's caches and claim volumes.
     fileprivate var installedFolders: [String] {
         tools.filter { !$0.libraries.isEmpty }.map { "/opt/\($0.name)" } + [DebianImage.offersFolder]
             + (base == nil ? [] : [BuiltInBase.volumes, "/var/lib/argocd-redis", "/var/lib/argocd-cache"])
@@ -168,7 +168,7 @@ extension ManifestProfile {
         let backup = cases.first { $0.declared == one }?.entry.backup ?? []
         key.add("manifest", string: try checks().digest(of: shared + backup))
         if isBaseOfChange { key.add("for a change", string: "") }
-        // The base's checkpoint has nothing of what is deployed on it.
+        // Add the deployment's inputs, because the base's checkpoint does not depend on what is deployed on it.
         try addDeployedInputs(to: &key)
     }
 }
