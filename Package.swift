@@ -309,18 +309,13 @@ let package = Package(
                 "StrictYAML",
             ]),
         tests("DrillKit", ["Boundary", "DrillEngine", "HostDoctor", "Judges", "Ledger"]),
-        tests(
-            "Apply",
-            [
-                "Basics", "ContainerProvider", "DrillEngine", "DrillManifest", "Evidence", "Judges",
-                "ManifestRuntime", "ProjectSetup", "Surveys",
-            ]),
+        tests("Apply", ["Basics", "DrillEngine", "Evidence", "Judges", "ManifestRuntime", "Surveys"]),
         tests(
             "ProjectSetup",
             [
-                "Boundary", "DrillEngine", "DrillManifest", "Evidence", "Gate", "JobWatching",
-                "LabComponents", "LabInfrastructure", "Machines", "ManifestRuntime", "Runbooks", "StrictYAML",
-                "Surveys",
+                "Apply", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Evidence", "Gate",
+                "JobWatching", "LabComponents", "LabInfrastructure", "Machines", "ManifestRuntime",
+                "Runbooks", "StrictYAML", "Surveys",
             ]),
         tests("GameDay", ["DrillKit", "Evidence", "Machines", "Report", "Runbooks"]),
         tests(

@@ -22,3 +22,12 @@ def test_the_manual_lists_each_page():
     docs = TESTS.parent / "docs"
     listed = set(re.findall(r"\(([\w-]+\.md)\)", (docs / "README.md").read_text()))
     assert listed | {"README.md"} == {page.name for page in docs.glob("*.md")}
+
+
+def test_generated_documentation_shows_only_the_supported_api():
+    table = (TESTS.parent / "docs/swift-test.md").read_text().partition("## The supported API")[2]
+    supported = set(re.findall(r"`(\w+)`", "".join(re.findall(r"(?m)^\|[^|]*", table))))
+    sources = "".join(file.read_text() for file in (TESTS.parent / "Sources").rglob("*.swift"))
+    kinds = "struct|class|enum|actor|protocol|typealias|func|let|var"
+    shown = re.findall(rf"(?m)(?<!visibility: internal\)\n)^public (?:\S+ )*?(?:{kinds}) (\w+)", sources)
+    assert set(shown) == supported

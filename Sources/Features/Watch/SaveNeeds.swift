@@ -34,7 +34,7 @@ extension ManifestProfile {
     var runbookFile: String { watchedName(of: runbookPath) }
 
     /// The files that a sandbox can see now, relative to the profile's files, and the runbook wherever it is.
-    func watchedFiles() throws -> [String] {
+    package func watchedFiles() throws -> [String] {
         let top = profileFiles.folder
         let files =
             try profileFiles.tree == nil

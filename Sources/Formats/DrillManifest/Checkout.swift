@@ -1,7 +1,7 @@
 public import Foundation
 
 /// The project that the drills run from: where its profiles and RECOVERY_MAP.md are.
-public struct Checkout: Sendable {
+@_documentation(visibility: internal) public struct Checkout: Sendable {
     /// The kinds of project.
     package enum Kind: Sendable {
         /// A clone of this package, with its profiles in `Fixtures/`.

@@ -5,7 +5,7 @@ public import StrictYAML
 /// The files in a profile's folder or under its `root`; the manifest may name no file outside them.
 ///
 /// A verdict is bound to this folder, so a file outside it could change without outdating anything.
-public struct ProfileFiles: Sendable {
+@_documentation(visibility: internal) public struct ProfileFiles: Sendable {
     /// The folder on this host.
     public let folder: String
 

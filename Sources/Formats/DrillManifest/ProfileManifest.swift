@@ -5,7 +5,7 @@ public import StrictYAML
 /// A profile's `profile.yml`, decoded strictly (docs/profiles.md).
 ///
 /// Probes, actions and stores stay YAML nodes here: the components that they name decode their own keys.
-public struct ProfileManifest: Sendable {
+@_documentation(visibility: internal) public struct ProfileManifest: Sendable {
     /// The manifest's name in a profile's folder.
     public static let fileName = "profile.yml"
     /// The names that `provider` may have.

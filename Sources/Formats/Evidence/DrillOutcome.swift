@@ -1,5 +1,5 @@
 /// The result of a drill over the newest run of each of its cases: one line of RECOVERY_MAP.md.
-public struct DrillOutcome: Sendable, Equatable {
+@_documentation(visibility: internal) public struct DrillOutcome: Sendable, Equatable {
     /// Passed if every case passed, failed if one failed, unproven otherwise.
     public let result: Verdict.Result
     /// The section's text that all the cases followed.

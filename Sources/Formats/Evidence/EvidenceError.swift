@@ -1,6 +1,7 @@
 import Foundation
 
 /// Why evidence could not be written or read: what, where, and what to do next.
+@_documentation(visibility: internal)
 public struct EvidenceError: Error, Sendable, Equatable, CustomStringConvertible {
     /// The kinds of errors, for callers that treat some of them differently.
     public enum Code: String, Sendable {

@@ -2,6 +2,7 @@
 ///
 /// A missing key is read as nil.
 @propertyWrapper
+@_documentation(visibility: internal)
 public struct ExplicitNull<Value: Codable & Sendable & Equatable>: Codable, Sendable, Equatable {
     /// The value, if it is known.
     public var wrappedValue: Value?

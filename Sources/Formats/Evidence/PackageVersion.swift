@@ -1,7 +1,7 @@
 import Foundation
 
 /// The version of this package.
-public enum PackageVersion {
+@_documentation(visibility: internal) public enum PackageVersion {
     /// Its number, which `drillctl --version` prints and `make dist` names its files by.
     public static let number = "1.8.0"
 

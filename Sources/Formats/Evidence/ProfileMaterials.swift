@@ -3,7 +3,7 @@ package import Foundation
 /// The files of a profile that its verdicts are bound to: an edit of any of them outdates the verdicts.
 ///
 /// The engine digests them in the working tree and the gate at a commit. Both ask this type which files those are.
-public struct ProfileMaterials: Sendable, Equatable {
+@_documentation(visibility: internal) public struct ProfileMaterials: Sendable, Equatable {
     /// The name of a profile's manifest.
     public static let manifest = "profile.yml"
     /// The folder of the Ansible collection that the plays of every profile with a manifest use.

@@ -1,6 +1,6 @@
 /// The released name of ``TrailProblem``.
 @available(*, deprecated, renamed: "TrailProblem")
-public typealias TrailTrouble = TrailProblem
+@_documentation(visibility: internal) public typealias TrailTrouble = TrailProblem
 
 extension TrailCase {
     /// The released name of ``problems``.

@@ -1,5 +1,5 @@
 /// A part of prod that a sandbox replaces with a stand-in, or does without.
-public struct Substitution: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct Substitution: Codable, Sendable, Equatable {
     /// The part of prod, such as `Vault`.
     public var component: String
     /// What stands in for it, such as `OpenBao 2.7.2`; absent if nothing does.

@@ -4,6 +4,7 @@ public import Foundation
 ///
 /// A `Date` would not do: evidence must look the same from every encoder (Swift Testing attaches verdicts with its
 /// own), and must equal itself after a round trip, which a `Date` with its fractions does not.
+@_documentation(visibility: internal)
 public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringConvertible {
     /// Milliseconds since 1970-01-01T00:00:00Z.
     public let milliseconds: Int64

@@ -1,5 +1,5 @@
 /// Everything that the ledger says about one store after a case.
-public struct LedgerAccount: Sendable, Equatable {
+@_documentation(visibility: internal) public struct LedgerAccount: Sendable, Equatable {
     /// The store, such as `postgres`.
     public var store: String
     /// What is left of its writes.

@@ -1,5 +1,5 @@
 /// The content of each write, derived from store, prefix and number, so that a reader needs nothing else to check it.
-public enum LedgerContent {
+@_documentation(visibility: internal) public enum LedgerContent {
     /// The content of one write: a line of text without its newline, some 200 bytes.
     ///
     /// The first words are for a person. The rest is pseudo-random text with these words as its seed. It shows whether

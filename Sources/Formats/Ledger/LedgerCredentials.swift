@@ -1,5 +1,5 @@
 /// The secrets of the ledger's clients, as the plays leave them in `/safe/ledger.json` (mode 0600).
-public struct LedgerCredentials: Sendable, Codable {
+@_documentation(visibility: internal) public struct LedgerCredentials: Sendable, Codable {
     /// A token of Vault's or of the app's API.
     public struct Token: Sendable, Codable {
         /// The token.

@@ -1,5 +1,5 @@
 /// A journal that cannot be judged.
-public struct LedgerError: Error, Equatable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct LedgerError: Error, Equatable, CustomStringConvertible {
     /// The line, counted from 1; nil when it is about the journal as a whole.
     public let line: Int?
     /// What is wrong with it.

@@ -1,7 +1,7 @@
 public import Foundation
 
 /// The contents of a journal: for each store its writes and its readings.
-public struct LedgerJournal: Sendable, Equatable {
+@_documentation(visibility: internal) public struct LedgerJournal: Sendable, Equatable {
     /// What one store was sent and what was read back.
     public struct Store: Sendable, Equatable {
         /// The writes.

@@ -7,7 +7,7 @@
 ///
 /// Unlike in Jepsen, a refused write must not be there either, the contents are compared, and nothing is proven unless
 /// the last reading is complete.
-public struct LedgerJudgement: Sendable, Equatable {
+@_documentation(visibility: internal) public struct LedgerJudgement: Sendable, Equatable {
     /// How many writes were acknowledged.
     public var acknowledged = 0
     /// How many writes were refused.

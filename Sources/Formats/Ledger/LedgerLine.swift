@@ -3,7 +3,7 @@ public import Foundation
 /// One line of the ledger's journal, which is a file of JSON lines.
 ///
 /// Which fields a line has depends on its event; ``LedgerJournal`` says which and refuses a line without them.
-public struct LedgerLine: Sendable, Codable, Equatable {
+@_documentation(visibility: internal) public struct LedgerLine: Sendable, Codable, Equatable {
     /// What happened.
     public enum Event: String, Sendable, Codable {
         /// The client began to write or to read (`detail`), for writes of this `prefix`.

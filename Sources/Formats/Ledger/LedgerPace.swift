@@ -1,5 +1,5 @@
 /// How fast a store took its writes.
-public struct LedgerPace: Sendable, Equatable {
+@_documentation(visibility: internal) public struct LedgerPace: Sendable, Equatable {
     /// Acknowledged writes.
     public let acknowledged: Int
     /// Acknowledged writes a second, from the first one's sending to the last one's acknowledgement.

@@ -1,7 +1,7 @@
 public import Foundation
 
 /// The plan that `ledger-client` follows: a JSON file that the harness writes, and that never holds a secret.
-public struct LedgerPlan: Sendable, Codable, Equatable {
+@_documentation(visibility: internal) public struct LedgerPlan: Sendable, Codable, Equatable {
     /// What the contents of all writes are derived from, such as the sandbox's id; Vault's paths contain it too.
     public var prefix: String
     /// The case's start in nanoseconds of ``Monotonic``, from which the journal's `at` counts.

@@ -3,7 +3,7 @@ public import Foundation
 /// Appends lines to a file; `journal.jsonl` and `ledger.jsonl` are both written in this way.
 ///
 /// Each call returns 0, or the system's `errno` for why it failed.
-public enum LineFile {
+@_documentation(visibility: internal) public enum LineFile {
     /// Appends a line with its newline in one `write(2)`, so that a killed process loses nothing that was written.
     ///
     /// If only a part of the line fits, that part stays in the file and the result is `ENOSPC`.

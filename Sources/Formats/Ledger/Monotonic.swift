@@ -7,7 +7,7 @@
 /// The clock that a case's harness and its clients share.
 ///
 /// It is that of `ContinuousClock`, which goes on while the host sleeps.
-public enum Monotonic {
+@_documentation(visibility: internal) public enum Monotonic {
     /// The time now, in nanoseconds.
     public static var nanoseconds: UInt64 {
         #if canImport(Glibc)

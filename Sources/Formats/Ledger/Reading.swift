@@ -1,5 +1,5 @@
 /// One reading of everything that a store has under a case's prefix.
-public struct Reading: Sendable, Equatable {
+@_documentation(visibility: internal) public struct Reading: Sendable, Equatable {
     /// One thing that is there.
     public struct Found: Sendable, Equatable {
         /// The write's number; 0 for something that no client wrote.

@@ -1,5 +1,5 @@
 /// One store of a plan, with a name of the profile's choosing and the client that writes to it.
-public struct StoreClientPlan: Sendable, Codable, Equatable {
+@_documentation(visibility: internal) public struct StoreClientPlan: Sendable, Codable, Equatable {
     /// How the store is written to and read back.
     public enum Client: Sendable, Codable, Equatable {
         /// Secrets below a path of Vault's KV engine, version 2; the nodes are tried in turn.

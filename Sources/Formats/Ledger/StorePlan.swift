@@ -1,5 +1,5 @@
 /// The stores that the ledger's clients can write to.
-public enum StoreKind: String, Sendable, Codable, CaseIterable {
+@_documentation(visibility: internal) public enum StoreKind: String, Sendable, Codable, CaseIterable {
     /// Vault's KV engine, version 2.
     case vault
     /// A table of a PostgreSQL database.
@@ -13,7 +13,7 @@ public enum StoreKind: String, Sendable, Codable, CaseIterable {
 }
 
 /// One store of a plan: its addresses, and how long a client waits for its answers.
-public struct StorePlan: Sendable, Codable, Equatable {
+@_documentation(visibility: internal) public struct StorePlan: Sendable, Codable, Equatable {
     /// Which store.
     public var store: StoreKind
     /// Its base URL, or `host:port` for PostgreSQL; Vault has one URL for each node, and they are tried in turn.

@@ -1,5 +1,5 @@
 /// Every write of one store, in the order in which they were sent, with what became of each.
-public struct WriteHistory: Sendable, Equatable {
+@_documentation(visibility: internal) public struct WriteHistory: Sendable, Equatable {
     /// What the client learned of one write.
     public enum Outcome: Sendable {
         /// The store confirmed that it has the write.

@@ -1,7 +1,7 @@
 import Basics
 
 /// A shell block of a runbook.
-public struct Block: Sendable, Hashable {
+@_documentation(visibility: internal) public struct Block: Sendable, Hashable {
     /// The file's name for messages.
     public let file: String
     /// The language as the fence names it; empty if it names none.

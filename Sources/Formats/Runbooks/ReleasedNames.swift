@@ -1,3 +1,3 @@
 /// The released name of ``RunbookFinding``.
 @available(*, deprecated, renamed: "RunbookFinding")
-public typealias Finding = RunbookFinding
+@_documentation(visibility: internal) public typealias Finding = RunbookFinding

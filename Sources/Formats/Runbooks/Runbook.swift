@@ -2,7 +2,7 @@
 ///
 /// Errors in the text are kept with the section that they are in (`Section.problems`), so that a mistake in one section
 /// does not keep the others from being drilled.
-public struct Runbook: Sendable {
+@_documentation(visibility: internal) public struct Runbook: Sendable {
     /// The file's name for messages, for example `CLUSTER_RECOVERY.md`.
     public let name: String
     /// The path it was read from, or the name if it was made from a text.

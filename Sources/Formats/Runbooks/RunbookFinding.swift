@@ -1,5 +1,5 @@
 /// Something that the author of a runbook should know about one of its lines, with what to do about it.
-public struct RunbookFinding: Sendable, Hashable {
+@_documentation(visibility: internal) public struct RunbookFinding: Sendable, Hashable {
     /// What a finding is about; the raw values are those of `--json`.
     public enum Kind: String, Sendable, CaseIterable {
         /// Broken Markdown, such as an unclosed fence.

@@ -1,4 +1,5 @@
 /// One thing that is wrong in a runbook or a map, and where.
+@_documentation(visibility: internal)
 public struct RunbookProblem: Sendable, Hashable, CustomStringConvertible {
     /// The file's name as messages show it, or its path if it could not be read.
     public let file: String
@@ -21,6 +22,7 @@ public struct RunbookProblem: Sendable, Hashable, CustomStringConvertible {
 }
 
 /// The only error that this module throws: the problems found, never an empty list.
+@_documentation(visibility: internal)
 public struct RunbookError: Error, Sendable, Hashable, CustomStringConvertible {
     /// What was found, in the order of the lines.
     public let problems: [RunbookProblem]

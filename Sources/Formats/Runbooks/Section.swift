@@ -1,7 +1,7 @@
 import Basics
 
 /// A heading of a runbook with everything under it, nested headings included.
-public struct Section: Sendable, Hashable {
+@_documentation(visibility: internal) public struct Section: Sendable, Hashable {
     /// The file's name for messages.
     public let file: String
     /// The heading's text as a reader sees it, white space normalised.

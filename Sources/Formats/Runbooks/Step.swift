@@ -1,5 +1,5 @@
 /// Who does a step.
-public enum Role: String, Sendable, CaseIterable {
+@_documentation(visibility: internal) public enum Role: String, Sendable, CaseIterable {
     /// A shell runs the step's block.
     case agent = "AGENT"
     /// A person does it; if there is a block, the person types it.
@@ -11,7 +11,7 @@ public enum Role: String, Sendable, CaseIterable {
 /// An item is a paragraph that begins with `[AGENT]` or `[HUMAN]`. In a list, it includes the rest of its list item, up
 /// to a nested item with a mark. A shell block outside any such item belongs to the nearest paragraph above it under
 /// the same heading, and to the agent unless that paragraph has a mark.
-public struct Step: Sendable, Hashable {
+@_documentation(visibility: internal) public struct Step: Sendable, Hashable {
     /// What is typed into the program that a step opens.
     struct Input: Sendable, Hashable {
         struct Beginning: Sendable, Hashable {

@@ -111,7 +111,7 @@ extension SurveyComparison {
             let isEditedBySection = item.kind == .file && item.isConfiguration && isNamedBySection
             let hasBrokenSafeguard = lapse != nil
             let hasMovedToOtherMachine = newHome != nil
-            let hasLostMostOfItsData = isPlainLoss
+            let hasLostMostOfItsData = hasLostMostOfItsData
             return hasLostMostOfItsData || hasBrokenSafeguard || hasMovedToOtherMachine || isEditedBySection
                 || isHidden
         }
@@ -145,7 +145,7 @@ extension SurveyComparison {
         /// Whether the item has lost more than half of its rows or files, and more than ``MaskLimit/few`` of them.
         ///
         /// Such a large loss is never accepted as something that the lab does by itself.
-        package var isPlainLoss: Bool {
+        package var hasLostMostOfItsData: Bool {
             guard case .fewer(let had, let has) = changes.first else { return false }
             return MaskLimit.isExceeded(by: had - has, of: had)
         }

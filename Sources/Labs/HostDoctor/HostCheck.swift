@@ -1,5 +1,5 @@
 /// One thing that a sandbox needs from this host, and whether it is there.
-public struct HostCheck: Sendable, Encodable, Equatable {
+@_documentation(visibility: internal) public struct HostCheck: Sendable, Encodable, Equatable {
     /// How a check came out.
     public enum State: String, Sendable, Encodable {
         /// It is there.

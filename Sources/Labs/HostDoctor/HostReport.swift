@@ -6,7 +6,7 @@ package import Machines
 package import ManifestRuntime
 
 /// Everything that a sandbox needs from this host: what is there, and how to fix the rest.
-public struct HostReport: Sendable {
+@_documentation(visibility: internal) public struct HostReport: Sendable {
     /// The command that installs or downloads everything that can be set up automatically.
     package static let setup = "make setup"
 

@@ -8,7 +8,7 @@ public import Testing
 ///
 /// The body calls the drill's methods in their order. Verdict and journal are attached to the test and written to
 /// `evidence/`. Any verdict but passed fails the test with the verdict's reason.
-public func drill(
+@_documentation(visibility: internal) public func drill(
     _ name: String, case caseName: String, sourceLocation: SourceLocation = #_sourceLocation,
     _ body: @Sendable (Drill) async throws -> Void
 ) async throws {
@@ -22,7 +22,7 @@ public func drill(
 ///
 /// Any verdict is returned, and none fails the test. The evidence is kept apart, under `controls/`, because a control
 /// says something about the drill and not about the runbook.
-public func rehearse(
+@_documentation(visibility: internal) public func rehearse(
     _ name: String, case caseName: String, control: String, adjust: (inout DrillPlan) -> Void,
     _ body: @Sendable (Drill) async throws -> Void
 ) async throws -> Verdict {

@@ -3,7 +3,7 @@ public import Machines
 public import Testing
 
 /// What a suite of drills works with: the profile's workshop and its checkpoint.
-public struct LabBench: Sendable {
+@_documentation(visibility: internal) public struct LabBench: Sendable {
     /// The workshop of the suite's profile.
     public let workshop: Workshop
     /// The healthy lab that every case begins with.
@@ -24,7 +24,7 @@ public struct LabBench: Sendable {
 }
 
 /// Gives a suite its lab: the profile's checkpoint, built once if it is not in the cache.
-public struct LabTrait: SuiteTrait, TestScoping {
+@_documentation(visibility: internal) public struct LabTrait: SuiteTrait, TestScoping {
     /// Prepares the bench for the whole suite.
     ///
     /// If this scope throws, its tests leave no trace (seen with Swift 6.2). So the error is handed to each test, which

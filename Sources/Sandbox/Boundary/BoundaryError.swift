@@ -1,5 +1,5 @@
 /// An error in setting up or using a sandbox's isolation.
-public enum BoundaryError: Error, Sendable, CustomStringConvertible {
+@_documentation(visibility: internal) public enum BoundaryError: Error, Sendable, CustomStringConvertible {
     /// The host lacks what a namespace needs; `remedy` is the command that mends it.
     case hostLacks(what: String, remedy: String)
     /// The namespace did not come up; `seen` is what its first process last said.

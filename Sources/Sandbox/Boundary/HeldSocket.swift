@@ -1,7 +1,7 @@
 import Foundation
 
 /// A Unix socket held by its descriptor: connections reach this socket even if another one takes its path.
-public final class HeldSocket: Sendable {
+@_documentation(visibility: internal) public final class HeldSocket: Sendable {
     private let descriptor: Int32
 
     /// Takes ownership of a descriptor that refers to the socket's file.

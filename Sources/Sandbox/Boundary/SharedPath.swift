@@ -5,7 +5,7 @@ public import Foundation
 /// Root in the sandbox could leave a link there, to one of the operator's files or to the socket of a host daemon, and the
 /// harness would follow it. So each part of the path is opened separately, relative to the one before it, with `O_NOFOLLOW`
 /// (open(2)).
-public struct SharedPath: Sendable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct SharedPath: Sendable, CustomStringConvertible {
     /// The absolute path.
     public let description: String
     private let wall: Wall

@@ -1,7 +1,7 @@
 public import Machines
 
 /// Machines that are unprivileged containers with a systemd of their own; a restore is a boot from frozen files.
-public struct ContainerMachines: Provider {
+@_documentation(visibility: internal) public struct ContainerMachines: Provider {
     /// `containers`.
     public let name = "containers"
     /// None: kernel, clock and disk are the host's.

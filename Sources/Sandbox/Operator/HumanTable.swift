@@ -3,7 +3,7 @@ import Runbooks
 /// What the simulated human does: one entry for each [HUMAN] item, and nothing else.
 ///
 /// The human may type named secrets at named prompts and run a declared manual action. Commands come from the runbook.
-public struct HumanTable: Sendable, Equatable {
+@_documentation(visibility: internal) public struct HumanTable: Sendable, Equatable {
     /// A prompt that the simulated human answers.
     public struct Prompt: Sendable, Equatable {
         /// The prompt as the program prints it, without white space around it.

@@ -1,5 +1,5 @@
 /// Something that a person does by hand, as the human's table names it under `does`.
-public enum ManualAction: String, Sendable, CaseIterable {
+@_documentation(visibility: internal) public enum ManualAction: String, Sendable, CaseIterable {
     /// Switches on each machine whose light is off, plugs in each loose network cable, and power-cycles each machine that is
     /// on but hangs.
     case bringBack = "bring-back"
@@ -25,7 +25,7 @@ public enum ManualAction: String, Sendable, CaseIterable {
 }
 
 /// What the human saw and did on a manual action, for the journal.
-public struct ManualActionReport: Sendable, Equatable {
+@_documentation(visibility: internal) public struct ManualActionReport: Sendable, Equatable {
     /// What the human saw, such as `pi1 off; pi2 on; pi3 on`.
     public var saw: String
     /// What the human did about it, such as `switched on pi1`.
@@ -45,4 +45,5 @@ public struct ManualActionReport: Sendable, Equatable {
 }
 
 /// Runs the human's manual actions; only a lab has one, because manual actions need machines.
-public typealias ManualActionRunner = @Sendable (ManualAction) async throws -> ManualActionReport
+@_documentation(visibility: internal) public typealias ManualActionRunner =
+    @Sendable (ManualAction) async throws -> ManualActionReport

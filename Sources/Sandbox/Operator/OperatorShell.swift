@@ -11,7 +11,7 @@ import Synchronization
 /// One bash for a whole section: blocks are sourced in it one after the other, and variables persist.
 ///
 /// A failing step ends the shell, as it would end a script. Whatever happens, what a step printed is kept.
-public final class OperatorShell: Sendable {
+@_documentation(visibility: internal) public final class OperatorShell: Sendable {
     /// The host's folder that the shell knows as `$__drill_folder`.
     let folder: String
     /// The pid on the host of the process that leads the shell's group.

@@ -1,14 +1,14 @@
 /// The former name of ``ManualAction``.
 @available(*, deprecated, renamed: "ManualAction")
-public typealias HumanErrand = ManualAction
+@_documentation(visibility: internal) public typealias HumanErrand = ManualAction
 
 /// The former name of ``ManualActionReport``.
 @available(*, deprecated, renamed: "ManualActionReport")
-public typealias ErrandReport = ManualActionReport
+@_documentation(visibility: internal) public typealias ErrandReport = ManualActionReport
 
 /// The former name of ``ManualActionRunner``.
 @available(*, deprecated, renamed: "ManualActionRunner")
-public typealias ErrandRunner = ManualActionRunner
+@_documentation(visibility: internal) public typealias ErrandRunner = ManualActionRunner
 
 extension HumanTable.Entry {
     /// The former name of ``action``.

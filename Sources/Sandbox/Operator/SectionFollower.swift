@@ -1,7 +1,7 @@
 public import Runbooks
 
 /// Follows a section of the runbook in one shell, according to the runbook's settings.
-public enum SectionFollower {
+@_documentation(visibility: internal) public enum SectionFollower {
     /// Follows the section's steps in their order until one fails.
     ///
     /// Nothing is run unless every placeholder of every block is bound, every secret and file that the settings name is

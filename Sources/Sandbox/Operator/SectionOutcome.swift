@@ -2,7 +2,7 @@ package import Basics
 public import Runbooks
 
 /// What happens while a section is followed, for the journal.
-public enum SectionEvent: Sendable, Equatable {
+@_documentation(visibility: internal) public enum SectionEvent: Sendable, Equatable {
     /// A step begins: its line, who does it, its item, and the script with its placeholders bound.
     case stepStarted(line: Int, role: Role, item: String, command: String)
     /// The human answered a prompt by typing the named secret.
@@ -14,7 +14,7 @@ public enum SectionEvent: Sendable, Equatable {
 }
 
 /// The result of following a section.
-public struct SectionOutcome: Sendable, Equatable {
+@_documentation(visibility: internal) public struct SectionOutcome: Sendable, Equatable {
     /// How it ended.
     public enum End: Sendable, Equatable {
         /// Every step succeeded; a section without steps is followed, too.

@@ -13,7 +13,7 @@ import Subprocess
 #endif
 
 /// How an operator's shell is started.
-public struct ShellLaunch: Sendable {
+@_documentation(visibility: internal) public struct ShellLaunch: Sendable {
     /// The host's whole argument list that starts the shell.
     ///
     /// It is `OperatorShell.command(folder:)`, preceded by what enters the operator's namespaces, if there are any.

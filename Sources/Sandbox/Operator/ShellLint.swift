@@ -3,7 +3,7 @@ public import Runbooks
 import Subprocess
 
 /// Has bash parse a runbook's steps, and ShellCheck look for variables that nothing sets; neither runs any of them.
-public enum ShellLint {
+@_documentation(visibility: internal) public enum ShellLint {
     /// The longest script that ShellCheck gets, because its run time grows faster than the script's length.
     private static let mostLines = 1_000
 

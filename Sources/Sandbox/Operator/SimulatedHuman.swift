@@ -1,7 +1,7 @@
 import Runbooks
 
 /// The simulated operator: a table of manual steps, and the secrets to type.
-public struct SimulatedHuman: Sendable {
+@_documentation(visibility: internal) public struct SimulatedHuman: Sendable {
     /// The manual steps that the simulated operator knows.
     public let table: HumanTable
     private let secrets: [String: String]

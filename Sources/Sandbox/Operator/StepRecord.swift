@@ -3,7 +3,7 @@ public import Runbooks
 /// The result of one step, for the journal and the verdict.
 ///
 /// Secrets that the human typed are already replaced by their names; the journal redacts all others.
-public struct StepRecord: Sendable, Equatable {
+@_documentation(visibility: internal) public struct StepRecord: Sendable, Equatable {
     /// The Markdown line of the block's first line, or of the item if it has no block.
     public var line: Int
     /// Who did it.

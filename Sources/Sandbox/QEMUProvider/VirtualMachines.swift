@@ -1,7 +1,7 @@
 public import Machines
 
 /// Machines with a kernel of their own, run by QEMU; a checkpoint holds their memory.
-public struct VirtualMachines: Provider {
+@_documentation(visibility: internal) public struct VirtualMachines: Provider {
     /// `qemu`.
     public let name = "qemu"
     /// All capabilities.

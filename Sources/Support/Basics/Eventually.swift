@@ -1,7 +1,7 @@
 import Synchronization
 
 /// Thrown by a probe when what is waited for can no longer happen.
-public struct Hopeless: Error, Sendable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct Hopeless: Error, Sendable, CustomStringConvertible {
     /// Why waiting longer is no use.
     public var reason: String
 
@@ -13,7 +13,7 @@ public struct Hopeless: Error, Sendable, CustomStringConvertible {
 }
 
 /// A wait that ended without what it waited for.
-public struct WaitError: Error, Sendable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct WaitError: Error, Sendable, CustomStringConvertible {
     /// What was waited for.
     public var what: String
     /// How long it was waited for.
@@ -47,7 +47,7 @@ extension WaitError: Explained {
 ///
 /// - Throws: `WaitError`, or `CancellationError` when the waiting task is cancelled.
 @discardableResult
-public func eventually<Value: Sendable>(
+@_documentation(visibility: internal) public func eventually<Value: Sendable>(
     _ what: String,
     within: Duration,
     every: Duration = .milliseconds(50),

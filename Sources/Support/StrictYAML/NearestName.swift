@@ -1,5 +1,5 @@
 /// Suggests what was meant by a name that does not exist.
-public enum NearestName {
+@_documentation(visibility: internal) public enum NearestName {
     /// The valid name with the fewest edits from `name`; nil if none is close enough to be a typing mistake.
     public static func to(_ name: String, among valid: some Sequence<String>) -> String? {
         let typed = Array(name.lowercased())

@@ -1,4 +1,5 @@
 /// A mistake in a YAML file that a person wrote, with its place.
+@_documentation(visibility: internal)
 public struct YAMLError: Error, Sendable, Equatable, CustomStringConvertible {
     /// The file, as it was named to the reader.
     public let file: String

@@ -1,5 +1,5 @@
 /// A mapping with known keys; any other key is an error that names the nearest valid one.
-public struct YAMLMapping: Sendable {
+@_documentation(visibility: internal) public struct YAMLMapping: Sendable {
     /// One key with its value.
     public struct Entry: Sendable {
         /// The key.

@@ -3,7 +3,7 @@ import Yams
 /// A value in a YAML file that knows its place, and is read only as the type that it has.
 ///
 /// Anchors, aliases and merge keys are resolved. Every accessor throws a ``YAMLError`` with file and line.
-public struct YAMLNode: Sendable {
+@_documentation(visibility: internal) public struct YAMLNode: Sendable {
     enum Content: Sendable {
         /// `isPlain` is false for quoted text, which is never a number, a boolean or null.
         case scalar(String, isPlain: Bool)

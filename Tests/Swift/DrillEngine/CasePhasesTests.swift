@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Foundation
 import Judges

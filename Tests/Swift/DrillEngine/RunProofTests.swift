@@ -23,11 +23,13 @@ import Testing
     @Test func aRunWhoseFirstProofFailedGoesOnWithNothing() throws {
         var record = RunRecord()
         record.boundary = [Self.held, Self.broken]
-        let error = #expect(throws: DrillError.self) { try CurrentRun.mayGoOn(record) }
+        let error = #expect(throws: DrillError.self) { try CurrentRun.requireIsolation(record) }
         #expect("\(try #require(error))".contains("operator: routes: not allowed: 0.0.0.0/0 dev br0"))
         record.wallLowered = true
-        #expect(throws: DrillError.self, "no order opens a way out") { try CurrentRun.mayGoOn(record) }
+        #expect(throws: DrillError.self, "no order opens a way out") {
+            try CurrentRun.requireIsolation(record)
+        }
         record.boundary = [Self.held]
-        try CurrentRun.mayGoOn(record)
+        try CurrentRun.requireIsolation(record)
     }
 }

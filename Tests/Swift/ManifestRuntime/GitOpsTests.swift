@@ -1,3 +1,4 @@
+import DrillEngine
 import DrillManifest
 import Foundation
 import Machines
@@ -61,8 +62,8 @@ struct GitOpsTests {
         #expect(full.plan.wildcards == ["db.home": "10.77.0.1", "s3.example.org": "10.77.0.252"])
         #expect(
             full.manifest.addressesInFiles == ["192.168.1.202": "10.77.0.1", "192.168.1.9": "10.77.0.251"])
-        #expect(bare.builtInStandIns.isEmpty)
-        #expect(full.builtInStandIns.map(\.component) == ["buckets", "PostgreSQL beside the cluster"])
+        #expect(bare.abilities.standIns.isEmpty)
+        #expect(full.abilities.standIns.map(\.component) == ["buckets", "PostgreSQL beside the cluster"])
     }
 
     @Test func `endpoints are one server only if they have a bucket and its key in common`() throws {
@@ -78,7 +79,7 @@ struct GitOpsTests {
         let three = try load((Self.manifest + own).replacing("one-node", with: "three-nodes"))
         #expect(three.plan.machines.map(\.memoryMB) == [8192, 2048, 2048])
         #expect(three.plan.wildcards == ["db.home": "10.77.0.2"])
-        #expect(three.builtInStandIns.last?.component == "volumes that follow their pods")
+        #expect(three.abilities.standIns.last?.component == "volumes that follow their pods")
     }
 
     @Test(arguments: [

@@ -1,3 +1,4 @@
+import ManifestRuntime
 import DrillEngine
 import DrillManifest
 import Foundation

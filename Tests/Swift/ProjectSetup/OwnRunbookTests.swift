@@ -1,3 +1,5 @@
+import LabInfrastructure
+import ManifestRuntime
 import DrillManifest
 import Foundation
 import Runbooks

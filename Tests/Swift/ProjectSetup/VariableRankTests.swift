@@ -1,3 +1,4 @@
+import ManifestRuntime
 import DrillManifest
 import Foundation
 import LabInfrastructure

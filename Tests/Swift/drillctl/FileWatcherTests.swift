@@ -1,6 +1,8 @@
 import Foundation
 import Testing
 
+@testable import Watch
+
 /// Which saves the watcher finds, however an editor writes them.
 @Suite struct FileWatcherTests {
     private let program: Program

@@ -1,8 +1,11 @@
+import Watch
 import DrillKit
 import Foundation
 import ManifestRuntime
 import Runbooks
 import Testing
+
+@testable import Watch
 
 /// What a save needs, in a copy of profile `cluster`.
 @Suite struct SaveNeedsTests {

@@ -4,7 +4,7 @@ public import Operator
 public import Runbooks
 
 /// The inputs of one case of a drill: the section, the budgets and the manual steps.
-public struct DrillPlan: Sendable {
+@_documentation(visibility: internal) public struct DrillPlan: Sendable {
     /// The drill's name, as it is written in RECOVERY_MAP.md.
     public var drill: String
     /// The case's name.

@@ -1,5 +1,5 @@
 /// The error of a probe whose condition is not met yet; `eventually` reports the last such error.
-public struct NotYet: Error, CustomStringConvertible {
+@_documentation(visibility: internal) public struct NotYet: Error, CustomStringConvertible {
     /// The probe's observation.
     public let description: String
     /// Whether the probe got no answer in time, so that it saw nothing at all.

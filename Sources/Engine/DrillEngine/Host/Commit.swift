@@ -3,7 +3,7 @@ public import DrillManifest
 /// The checkout's commit, and whether any file differs from it.
 ///
 /// Evidence records both, because a verdict from a dirty tree does not prove that the commit works.
-public struct Commit: Sendable, Equatable {
+@_documentation(visibility: internal) public struct Commit: Sendable, Equatable {
     /// The commit's id, or "unknown" outside of a repository.
     public let id: String
     /// Whether anything differs from that commit; true if that is unknown.

@@ -4,7 +4,7 @@ import Foundation
 public import Machines
 
 /// The sandboxes that exist on this host, whichever process owns them.
-public struct SandboxRoll: Sendable {
+@_documentation(visibility: internal) public struct SandboxRoll: Sendable {
     /// One sandbox.
     public struct Entry: Sendable {
         /// The sandbox's id.

@@ -6,7 +6,7 @@ import Machines
 ///
 /// The owner writes them into the sandbox's folder as soon as people may enter. That is during a build, after
 /// `drillctl up` or `drillctl break`, and when the lab is kept after a failure.
-public struct WayIn: Sendable, Codable {
+@_documentation(visibility: internal) public struct WayIn: Sendable, Codable {
     /// The sandbox's machines by name, each with its address.
     public let machines: [String: String]
     /// The name of the provider that created the machines.

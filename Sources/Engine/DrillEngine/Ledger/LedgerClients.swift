@@ -159,7 +159,7 @@ package final class LedgerClients: Sendable {
     /// - Parameters:
     ///   - moment: Seconds since the start of the case.
     ///   - chosen: The stores to wait for; nil for all.
-    package func getThrough(since moment: Double, to chosen: Set<String>? = nil) async throws {
+    package func awaitAcknowledgedWrites(since moment: Double, to chosen: Set<String>? = nil) async throws {
         try prompt(since: moment)
         var awaited = stores
         if let chosen { awaited = stores.filter(chosen.contains) }

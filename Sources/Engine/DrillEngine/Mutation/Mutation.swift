@@ -10,7 +10,7 @@ protocol Alteration: Sendable {
 }
 
 /// One change to a drill, made to see whether the drill notices it.
-public enum Mutation: Sendable, Hashable {
+@_documentation(visibility: internal) public enum Mutation: Sendable, Hashable {
     /// Nothing is changed; the other mutations are meaningful only if this run passes.
     case none
     /// The section has no steps, so the lab should stay broken.

@@ -2,7 +2,7 @@ import Evidence
 import Runbooks
 
 /// The results of the mutations of one drill.
-public struct MutationReport: Sendable, Encodable {
+@_documentation(visibility: internal) public struct MutationReport: Sendable, Encodable {
     /// The result of a case that ran as written, with an empty section, or without its fault.
     ///
     /// For these three runs, the correct verdict is known in advance. For example, an empty section should fail.

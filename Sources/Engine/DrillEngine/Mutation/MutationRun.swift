@@ -8,7 +8,7 @@ import Synchronization
 ///
 /// The verdicts of these runs are saved in a separate folder of the evidence, so that an interrupted test can resume.
 /// The gate may read them too, as proof that a drill fails with an empty section.
-public final class MutationRun: Sendable {
+@_documentation(visibility: internal) public final class MutationRun: Sendable {
     /// The kinds of mutation.
     public enum Part: String, Sendable, CaseIterable {
         /// Runs the drill with an empty section.

@@ -2,7 +2,7 @@ public import Machines
 public import Operator
 
 /// Simulates the steps that a person does at the machines, such as switching one on.
-public struct ManualSteps: Sendable {
+@_documentation(visibility: internal) public struct ManualSteps: Sendable {
     private let sandbox: Sandbox
     private let introduce: @Sendable (any Machine) async throws -> Void
     /// Ends the faults that only a person can fix, such as a bad cable, and returns their descriptions.

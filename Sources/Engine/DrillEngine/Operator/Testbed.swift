@@ -3,7 +3,7 @@ import DrillManifest
 public import Machines
 
 /// Runs commands inside a sandbox, for the code that builds the lab, checks its health, or injects a fault.
-public struct Testbed: Sendable {
+@_documentation(visibility: internal) public struct Testbed: Sendable {
     /// The result of a command.
     public struct Output: Sendable {
         /// The command's exit status.

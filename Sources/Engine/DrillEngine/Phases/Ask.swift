@@ -33,7 +33,7 @@ package struct Ask: Phase {
         let isAfterBoot = record.hasRestarted
         let hasAlreadyAsked = record.answers?.rounds.last?.isAfterBoot == isAfterBoot
         guard !hasAlreadyAsked else { return }
-        try await record.unprovenIfThrowing(cause, "it is not known whether the lab answers as before") {
+        try await record.doubtOnError(cause, "it is not known whether the lab answers as before") {
             record in
             let base = try base.get()
             var answersRecord = record.answers ?? AnswersRecord(base: base.answers)
@@ -85,7 +85,9 @@ struct AskAfterRecovery: Phase {
         else { return }
         let mayAnswerDifferently = survey.hasOtherSetUp(by: rules) || survey.hasOtherPermissions(by: rules)
         guard mayAnswerDifferently else { return }
-        let base = try await Result.ofBase { try await quietRuns.specification(in: .beside, say: lab.say) }
+        let base = try await Result.catchingAsUnproven {
+            try await quietRuns.specification(in: .beside, say: lab.say)
+        }
         let earlierDoubts = record.doubts
         try await Ask(base: base).run(in: lab, &record)
         if !rules.schema.accountsForDamage { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
@@ -104,7 +106,7 @@ extension Result<Specification, Objection> {
     /// Runs `ask`, which sends client requests to the unchanged lab, and returns the requests with their answers.
     ///
     /// An error becomes `.failure`, so that the other checks can go on.
-    package static func ofBase(_ ask: () async throws -> Specification) async throws -> Self {
+    package static func catchingAsUnproven(_ ask: () async throws -> Specification) async throws -> Self {
         do { return .success(try await ask()) } catch  where !Task.isCancelled {
             return .failure(.unproven(.answers, "the healthy lab could not be asked: \(error)"))
         }

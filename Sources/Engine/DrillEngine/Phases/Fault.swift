@@ -41,13 +41,13 @@ struct Inject: Phase {
         async throws -> Double
     {
         let name = "\(fault.kind) on \(fault.target)"
-        try await provingNothing(cause, "\(name) could not be prepared") { try await fault.prepare() }
+        try await unprovenOnError(cause, "\(name) could not be prepared") { try await fault.prepare() }
         let isFirstFault = record.injected == nil
         if isFirstFault { await lab.trace(\.beforeFault, &record) }
         let moment = try lab.mark(
             .inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
         lab.say("injecting \(name)")
-        try await provingNothing(cause, "\(name) could not be injected") { try await fault.inject() }
+        try await unprovenOnError(cause, "\(name) could not be injected") { try await fault.inject() }
         return moment
     }
 
@@ -80,7 +80,7 @@ struct Confirm: Phase {
     var isRelapse = false
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        let seen = try await provingNothing(.notConfirmed, "the fault was not confirmed") {
+        let seen = try await unprovenOnError(.notConfirmed, "the fault was not confirmed") {
             try await fault.confirm()
         }
         let moment = try lab.mark(

@@ -99,7 +99,9 @@ struct FollowSection: Phase {
         async throws
     {
         guard !stores.isEmpty else { return }
-        do { try await lab.clients.getThrough(since: confirmed, to: stores) } catch let error as WaitError {
+        do { try await lab.clients.awaitAcknowledgedWrites(since: confirmed, to: stores) } catch let error
+            as WaitError
+        {
             throw Objection.failed(
                 .health, "stores that should survive this fault accept no writes" + "last seen: \(error)",
                 after: lab.wait(since: lab.now - error.waited.seconds))

@@ -37,7 +37,7 @@ extension CaseContext {
 /// Runs `body`, and turns its error into the verdict `unproven`, with the reason "<words>: <error>".
 ///
 /// A `DrillEnding` or an `Objection` already carries a verdict, so it is thrown unchanged.
-package func provingNothing<Value>(
+package func unprovenOnError<Value>(
     _ cause: Verdict.Cause, _ words: String, ifThrowing body: () async throws -> Value
 )
     async throws -> Value
@@ -50,7 +50,7 @@ package func provingNothing<Value>(
 
 extension CaseRecord {
     /// Runs `body`, and records its error as the doubt "<message>: <error>", so that the other checks can go on.
-    package mutating func unprovenIfThrowing(
+    package mutating func doubtOnError(
         _ cause: Verdict.Cause, _ message: String, _ body: (inout CaseRecord) async throws -> Void
     ) async throws {
         do { try await body(&self) } catch  where !Task.isCancelled {

@@ -22,7 +22,7 @@ struct SaveAgain: Phase {
                 "The lab's settings have changed, and only `drillctl run` checks that its jobs still save its data."
             )
         }
-        try await record.unprovenIfThrowing(cause, "it is not known what the jobs save after the recovery") {
+        try await record.doubtOnError(cause, "it is not known what the jobs save after the recovery") {
             record in
             let saved = try await lab.runJobs(jobs, surveyedAs: lastSurvey, &record)
             // Without jobs there is nothing to compare. If the recovery has removed a job, the survey reports that.

@@ -174,7 +174,7 @@ struct Settle: Phase {
         async throws
     {
         let began = lab.now
-        do { try await lab.clients.getThrough(since: moment) } catch let error as WaitError {
+        do { try await lab.clients.awaitAcknowledgedWrites(since: moment) } catch let error as WaitError {
             let wait = lab.wait(since: began)
             throw Objection.failed(
                 cause, "\(complaint): \(Explanation(await hint()) + error.explanation)",

@@ -17,7 +17,7 @@ struct FirstSurvey: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.rules = scenario.rules
-        try await provingNothing(cause, notHealthyAtStart) { try await scenario.arrange?() }
+        try await unprovenOnError(cause, notHealthyAtStart) { try await scenario.arrange?() }
         guard let rules = scenario.rules, let system = lab.system.surveyed else { return }
         // If the shared quiet runs do not exist yet, they are made now, in a second sandbox beside the case's own.
         let sharedQuietRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
@@ -39,7 +39,7 @@ struct FirstSurvey: Phase {
         // An early survey is out of date if the scenario has changed the lab since.
         let hasAlteredLab = scenario.arrange != nil
         if let early = lab.draft.earlyReading, withData, !hasAlteredLab { return early.survey }
-        return try await provingNothing(cause, notHealthyAtStart) {
+        return try await unprovenOnError(cause, notHealthyAtStart) {
             try await system.settledSurvey(withData: withData)
         }
     }
@@ -71,7 +71,7 @@ package struct StartClients: Phase {
         let system = lab.system.surveyed
         async let reading = system?.services(since: lab.now - [Service].memory, in: lab.evidence.journal)
         let complaint = record.isDrill ? notHealthyAtStart : "the base's lab was not healthy at the start"
-        try await provingNothing(cause, complaint) { try await lab.clients.begin() }
+        try await unprovenOnError(cause, complaint) { try await lab.clients.begin() }
         guard let services = try await reading else { return }
         record.crashes.restless = services.restless
         record.survey?.services = ServicesRecord(before: services.compactMap(\.status))
@@ -92,7 +92,7 @@ struct Steady: Phase {
         // An error of the probes is thrown only below, where it makes the case unproven.
         let earlyResult: Result<[String: String]?, any Error>
         do { earlyResult = .success(try await earlyProbes) } catch { earlyResult = .failure(error) }
-        try await provingNothing(cause, notHealthyAtStart) {
+        try await unprovenOnError(cause, notHealthyAtStart) {
             try await letClientsWrite(since: began, in: lab)
             let earlyOutput = try earlyResult.get()
             let probeOutput = if let earlyOutput { earlyOutput } else { try await runProbes() }
@@ -113,7 +113,7 @@ struct Steady: Phase {
         lab.say("clients write for \(scenario.history.inWords) before anything happens")
         try await Task.sleep(for: scenario.history)
         // Without an acknowledged write, the drill could not notice a loss.
-        try await lab.clients.getThrough(since: began)
+        try await lab.clients.awaitAcknowledgedWrites(since: began)
     }
 
     private func take(_ backup: Scenario.Backup, in lab: CaseContext, _ record: inout CaseRecord) async throws
@@ -125,6 +125,6 @@ struct Steady: Phase {
             throw Objection.failed(.backup, "\(error)")
         }
         await lab.trace(\.afterBackup, &record)
-        try await lab.clients.getThrough(since: lab.now)
+        try await lab.clients.awaitAcknowledgedWrites(since: lab.now)
     }
 }

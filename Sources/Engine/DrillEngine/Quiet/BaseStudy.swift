@@ -37,7 +37,7 @@ package struct BaseStudy: Sendable {
 
         let plainRuns =
             if let runs = known.quietRuns { runs } else { try await quietRuns.plain(in: place, say: say) }
-        let answers = try await Result.ofBase {
+        let answers = try await Result.catchingAsUnproven {
             if let knownAnswers = known.answers { return knownAnswers }
             return try await quietRuns.specification(in: place, say: say)
         }

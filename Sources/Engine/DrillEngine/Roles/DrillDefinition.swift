@@ -2,7 +2,7 @@ public import Machines
 package import Runbooks
 
 /// A drill as a profile declares it: one section of the runbook, and the ways in which the lab is broken for it.
-public struct DrillDefinition: Sendable {
+@_documentation(visibility: internal) public struct DrillDefinition: Sendable {
     /// The drill's name in RECOVERY_MAP.md, which is also the name of its test suite.
     public let name: String
     /// One sentence that describes the fault.

@@ -1,7 +1,7 @@
 public import Machines
 
 /// One health check of a lab, such as whether its nodes are Ready.
-public protocol Probe: Sendable {
+@_documentation(visibility: internal) public protocol Probe: Sendable {
     /// A few words that say what the probe checks, and from where.
     var summary: String { get }
     /// The pause between two checks while the engine waits for the probe to succeed.
@@ -19,7 +19,7 @@ extension Probe {
 }
 
 /// One step that turns blank machines into a lab, such as a playbook.
-public protocol Provisioner: Sendable {
+@_documentation(visibility: internal) public protocol Provisioner: Sendable {
     /// A short description of the step, for progress messages.
     var summary: String { get }
 

@@ -5,7 +5,7 @@ public import Operator
 public import Runbooks
 
 /// One lab as the engine knows it: how it is built, its drills, and the runbook that recovers it.
-public protocol Profile: Sendable {
+@_documentation(visibility: internal) public protocol Profile: Sendable {
     /// Its name in RECOVERY_MAP.md and in verdicts.
     var name: String { get }
     /// Its folder on this host.

@@ -3,7 +3,7 @@ public import Ledger
 /// The databases and folders to which the ledger's clients write.
 ///
 /// All paths here are paths inside the sandbox.
-public struct Stores: Sendable {
+@_documentation(visibility: internal) public struct Stores: Sendable {
     /// The stores, each with its client.
     public var clients: [StoreClientPlan]
     /// The path of the CA certificate that the clients trust in all TLS connections to the stores.

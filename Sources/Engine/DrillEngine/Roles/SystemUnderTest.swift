@@ -53,13 +53,13 @@ extension SystemUnderTest {
 /// A record of the state that a recovery must not change, such as the settings of a database.
 ///
 /// One record serves all cases of a run, because all their sandboxes come from the same checkpoint.
-public protocol Baseline: Sendable {
+@_documentation(visibility: internal) public protocol Baseline: Sendable {
     /// Describes how a sandbox now differs from the baseline; nil if it does not.
     func change(in sandbox: Sandbox) async throws -> String?
 }
 
 /// Everything that kept a lab from being healthy.
-public struct Unhealthy: Error, Explained, CustomStringConvertible {
+@_documentation(visibility: internal) public struct Unhealthy: Error, Explained, CustomStringConvertible {
     /// All failed checks, in one line.
     public let description: String
     /// The names of the failed checks, such as the probes of `profile.yml`.

@@ -8,7 +8,7 @@ import StrictYAML
 /// Selects drills and cases of a profile by their names.
 ///
 /// A name that matches nothing is an error. It is never skipped.
-public enum CaseSelection {
+@_documentation(visibility: internal) public enum CaseSelection {
     /// Splits a text such as `one; another` into names; the variable CASES and RECOVERY_MAP.md use this form.
     public static func names(in text: String) -> [String] {
         text.split(separator: ";").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }

@@ -8,7 +8,7 @@ import Synchronization
 /// The state that all cases of one run share.
 ///
 /// It has the evidence folder, the result of the isolation check, and the lab's software versions.
-public actor CurrentRun {
+@_documentation(visibility: internal) public actor CurrentRun {
     private static let verdicts = CurrentRun(.verdicts)
     private static let controls = CurrentRun(.controls)
     private static let byHand = CurrentRun(.byHand)
@@ -61,7 +61,7 @@ public actor CurrentRun {
     }
 
     /// Throws if the run's first isolation check failed, so that no further fault is injected in this run.
-    static func mayGoOn(_ record: RunRecord) throws {
+    static func requireIsolation(_ record: RunRecord) throws {
         try IsolationPolicy(of: record).admit(
             record.boundary,
             or: "the isolation check failed when this run began, so no fault is injected")
@@ -148,7 +148,7 @@ public actor CurrentRun {
     private func checkIsolation(with inspection: Inspection, in run: EvidenceRun) async throws -> (any Error)?
     {
         do {
-            try Self.mayGoOn(run.record)
+            try Self.requireIsolation(run.record)
             try await inspection.proveIsolation { checks in try Self.keep(checks, in: run) }
             return nil
         } catch {
@@ -166,7 +166,7 @@ public actor CurrentRun {
         let softwareVersions = record.observed
         guard softwareVersions.isEmpty else { return false }
         // After a failed first isolation check, each later case stops before it reads the versions.
-        let laterCasesMayRun = (try? mayGoOn(record)) != nil
+        let laterCasesMayRun = (try? requireIsolation(record)) != nil
         return laterCasesMayRun
     }
 

@@ -4,7 +4,7 @@ public import Machines
 import Runbooks
 
 /// Everything that a drill needs from this host: the project, one profile, its provider and the caches.
-public struct DrillEnvironment: Sendable {
+@_documentation(visibility: internal) public struct DrillEnvironment: Sendable {
     /// The project that the drills run from.
     public let checkout: Checkout
     /// The profile that describes the lab.

@@ -4,7 +4,7 @@ import Foundation
 public import Machines
 
 /// A profile whose checkpoint is ready, so that its cases can run, each in a sandbox of its own.
-public struct DrillFixture: Sendable {
+@_documentation(visibility: internal) public struct DrillFixture: Sendable {
     /// The outcome of a request to run a case.
     public enum Outcome: Sendable {
         /// The case ran, and has this verdict and evidence.

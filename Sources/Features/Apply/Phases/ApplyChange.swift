@@ -68,7 +68,7 @@ struct ApplyChange: Phase {
             let began = lab.now
             let probeOutputs = try await awaitHealth(of: lab, record)
             let seen = probeOutputs.mapValues(record.shown)
-            try await lab.clients.getThrough(since: lab.now)
+            try await lab.clients.awaitAcknowledgedWrites(since: lab.now)
             try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
             return seen.inOneLine
         }
@@ -78,7 +78,7 @@ struct ApplyChange: Phase {
     private func checkHooks(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard record.holds else { return }
         let sandbox = lab.system.sandbox
-        let applications = try await provingNothing(cause, "it is not known whether the hooks have run") {
+        let applications = try await unprovenOnError(cause, "it is not known whether the hooks have run") {
             try await change.applicationsWithOwedHooks(in: sandbox)
         }
         guard !applications.isEmpty else { return }
@@ -121,7 +121,7 @@ struct ApplyChange: Phase {
     }
 
     private func watchForBrokenServices(of system: any SurveyedSystem, at now: Double, _ record: CaseRecord)
-        -> HopeWatch
+        -> BrokenServiceWatch
     {
         let crashingBeforeChange = record.crashes.restless
         // An app may crash only because its database is still starting. The allowed outage is used as the time that
@@ -130,7 +130,7 @@ struct ApplyChange: Phase {
         let ranBeforeChange = record.survey?.before.items(.unit).filter { $0.states.contains(.runs) } ?? []
         let unitsThatMustRun = Set(ranBeforeChange.map { "unit \($0.name) on \($0.place)" })
         let secondsSinceChange = now - (record.injected ?? now)
-        return HopeWatch(
+        return BrokenServiceWatch(
             of: system, ignoring: crashingBeforeChange, calmSeconds: secondsToStart,
             neededUnits: unitsThatMustRun, earlierSeconds: secondsSinceChange)
     }
@@ -154,7 +154,7 @@ struct ApplyFirst: Phase {
     let timings: Timings
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        try await provingNothing(cause, "the change itself has failed") {
+        try await unprovenOnError(cause, "the change itself has failed") {
             _ = try await lab.apply(change, timings: timings, record)
             _ = try await change.changedSystem(in: lab.system.sandbox).becomesHealthy(within: change.settling)
         }

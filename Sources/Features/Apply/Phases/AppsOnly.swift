@@ -26,7 +26,7 @@ struct ReplacePods: Phase {
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let system = lab.system.surveyed else { return }
         lab.say("replacing the pods of \(deployments.inWords), to check that the change survives a restart")
-        let watch = HopeWatch(of: system, ignoring: record.crashes.restless)
+        let watch = BrokenServiceWatch(of: system, ignoring: record.crashes.restless)
         try await Reboot(timeout: change.settling).check(system, in: lab, &record) { record in
             try await watch.during {
                 try await change.replacePods(of: deployments, in: system.sandbox)

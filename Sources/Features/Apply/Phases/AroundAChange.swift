@@ -36,7 +36,7 @@ struct OfferPackages: Phase {
     let fixture: DrillFixture
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        try await provingNothing(cause, "the lab could not get the new packages") {
+        try await unprovenOnError(cause, "the lab could not get the new packages") {
             try await change.offerNewPackages(
                 in: lab.system.sandbox, builtBy: fixture.builder,
                 progress: BringUp(timings: fixture.subject.timings, say: lab.say))
@@ -67,7 +67,7 @@ struct SurveyBase: Phase {
         let beforeRestore = record.survey.take()?.before
         guard let system = lab.system.surveyed else { return }
         async let refusedLogins = change.refusedLogins(in: system.sandbox)
-        try await record.unprovenIfThrowing(.survey, "the base's lab could not be surveyed") { record in
+        try await record.doubtOnError(.survey, "the base's lab could not be surveyed") { record in
             let began = lab.now
             let before = try await system.settledSurvey()
             record.survey = SurveyRecord(before: before, plainRuns: [])
@@ -86,7 +86,7 @@ struct SurveyChange: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let first = record.survey?.before else { return }
-        try await record.unprovenIfThrowing(.survey, "the lab could not be surveyed after the change") {
+        try await record.doubtOnError(.survey, "the lab could not be surveyed after the change") {
             record in
             let origins = try originsOfFiles(surveyedAs: first, in: lab, record)
             record.survey?.origins = origins
@@ -135,7 +135,7 @@ struct RunJobs: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let surveyAfterChange = record.survey?.readings.first?.after else { return }
-        try await record.unprovenIfThrowing(cause, "it is not known what the jobs save after the change") {
+        try await record.doubtOnError(cause, "it is not known what the jobs save after the change") {
             record in
             var saved = try await lab.runJobs(jobs, surveyedAs: surveyAfterChange, &record)
             if let change = record.change, let base = change.savedBefore {

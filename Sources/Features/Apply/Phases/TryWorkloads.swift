@@ -10,7 +10,7 @@ struct ReadWorkloads: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard record.survey?.before.items(.node).isEmpty == false else { return }
-        try await record.unprovenIfThrowing(.answers, "the base's workloads could not be read") { record in
+        try await record.doubtOnError(.answers, "the base's workloads could not be read") { record in
             let reading = try await change.workloads(in: lab.system.sandbox)
             record.change?.workloads = WorkloadRecord(
                 before: reading.workloads, oldContainers: reading.containers)
@@ -25,7 +25,7 @@ struct TryWorkloads: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard var workloads = record.change?.workloads else { return }
-        try await record.unprovenIfThrowing(cause, "the changed workloads could not be tried") { record in
+        try await record.doubtOnError(cause, "the changed workloads could not be tried") { record in
             let sandbox = lab.system.sandbox
             let began = lab.now
             let reading = try await change.workloads(in: sandbox)

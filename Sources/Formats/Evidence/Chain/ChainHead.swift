@@ -4,7 +4,7 @@ public import Foundation
 ///
 /// Each entry holds the hash of the one before, so this hash covers them all. If the head is kept where nobody who can
 /// write to the trail can change it, it reveals every later change to these entries.
-public struct ChainHead: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct ChainHead: Codable, Sendable, Equatable {
     /// The DSSE payload type of a head, which the signature covers too.
     static let payloadType = "application/vnd.recovery-drills.head+json"
 

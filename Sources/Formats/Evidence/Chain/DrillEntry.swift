@@ -1,5 +1,5 @@
 /// The statement's extension field `recoveryDrill`: the case's place in the trail, and what in-toto has no field for.
-public struct DrillEntry: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct DrillEntry: Codable, Sendable, Equatable {
     /// The schema that this code writes, and the only one that it reads.
     static let currentSchema = "drill-entry/1"
 

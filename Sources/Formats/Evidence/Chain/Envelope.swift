@@ -1,7 +1,7 @@
 public import Foundation
 
 /// One signature, with the public key that verifies it.
-public struct Signature: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct Signature: Codable, Sendable, Equatable {
     /// The public key as 64 hexadecimal digits, so that a signature can be verified before deciding which keys to
     /// trust.
     public var keyid: String

@@ -5,7 +5,7 @@ public import Foundation
 /// The check covers the order, hashes and signatures of the chain, and the digests of the files beside it. It also
 /// judges each case again from its journals, and compares the result with the verdict. ``limits`` says what the check
 /// cannot exclude.
-public struct EvidenceTrail: Sendable {
+@_documentation(visibility: internal) public struct EvidenceTrail: Sendable {
     /// The cases, in the order in which they began.
     public let cases: [TrailCase]
     /// Lines of the chain.

@@ -1,7 +1,7 @@
 import Foundation
 
 /// An Ed25519 public key, which verifies what its private key has signed.
-public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
     /// The key as 64 lower-case hexadecimal digits, which signatures carry as their `keyid`.
     public let id: String
 

@@ -1,7 +1,7 @@
 public import Foundation
 
 /// The Ed25519 private key that signs evidence: a file that only its owner can read.
-public struct SigningKey: Sendable {
+@_documentation(visibility: internal) public struct SigningKey: Sendable {
     /// The environment variable that names the file.
     public static let variable = "DRILL_KEY"
 

@@ -3,7 +3,7 @@
 /// Source: https://github.com/in-toto/attestation/blob/main/spec/predicates/test-result.md. That predicate has no
 /// "unproven": an unproven case is `FAILED` here, since only a passed case counts, and `recoveryDrill.verdict` tells
 /// the two apart. `WARNED` is never used.
-public struct Statement: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct Statement: Codable, Sendable, Equatable {
     /// The statement's type; no other is accepted.
     static let type = "https://in-toto.io/Statement/v1"
     /// The predicate's type; no other is accepted.

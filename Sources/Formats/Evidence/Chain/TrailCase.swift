@@ -1,5 +1,5 @@
 /// One case, as its trail records it.
-public struct TrailCase: Sendable {
+@_documentation(visibility: internal) public struct TrailCase: Sendable {
     /// The statement of the case's end entry, or of its start entry if the case was cut off.
     public let statement: Statement
     /// The verdict.

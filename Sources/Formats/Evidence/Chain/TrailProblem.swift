@@ -1,5 +1,5 @@
 /// An error in a trail, in words: something was changed, removed or damaged.
-public struct TrailProblem: Error, Equatable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct TrailProblem: Error, Equatable, CustomStringConvertible {
     /// The line of `chain.jsonl`, counted from 1; nil when it is about the trail as a whole.
     public var line: Int?
     /// The case's folder below the evidence folder; nil when it is not about one case.

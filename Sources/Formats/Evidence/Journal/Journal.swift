@@ -8,7 +8,7 @@ import Synchronization
 /// decide the verdict (inject, confirmed, whole, ledger, verdict) are also flushed with `fdatasync`, to survive a power
 /// cut of the host. The others are not, because a flush takes milliseconds and many lines are written each second.
 /// Every string passes through the redactor; a journal cannot be written without one. It is safe for concurrent use.
-public final class Journal: Sendable {
+@_documentation(visibility: internal) public final class Journal: Sendable {
     /// The file.
     public let url: URL
 

@@ -1,5 +1,5 @@
 /// What can happen in a drill, one case for each kind of line in the journal.
-public enum JournalEntry: Sendable, Equatable {
+@_documentation(visibility: internal) public enum JournalEntry: Sendable, Equatable {
     /// The lab was seen healthy before anything was done to it.
     case steady(Observed)
     /// A fault was injected.

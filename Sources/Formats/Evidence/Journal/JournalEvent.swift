@@ -1,5 +1,5 @@
 /// One line of a journal.
-public struct JournalEvent: Sendable, Equatable, Decodable {
+@_documentation(visibility: internal) public struct JournalEvent: Sendable, Equatable, Decodable {
     /// The line's number, counted from 1.
     public let n: Int
     /// When it was recorded, by the host's clock.

@@ -1,7 +1,7 @@
 public import Foundation
 
 /// A journal, read back.
-public struct JournalContents: Sendable, Equatable {
+@_documentation(visibility: internal) public struct JournalContents: Sendable, Equatable {
     /// The whole lines, in order.
     public let events: [JournalEvent]
     /// What follows the last whole line, left by a write that was cut off; nil if there is nothing.

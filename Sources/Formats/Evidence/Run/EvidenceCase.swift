@@ -1,7 +1,7 @@
 public import Foundation
 
 /// One case's evidence, open for writing: its journal, its verdict, and its two entries in the chain.
-public final class EvidenceCase: Sendable {
+@_documentation(visibility: internal) public final class EvidenceCase: Sendable {
     /// The case's folder.
     public let folder: URL
     /// The case's journal, open for writing.

@@ -2,7 +2,7 @@ public import Foundation
 import Synchronization
 
 /// One run's evidence, open for writing.
-public final class EvidenceRun: Sendable {
+@_documentation(visibility: internal) public final class EvidenceRun: Sendable {
     /// The run's folder.
     public let folder: URL
 

@@ -1,7 +1,7 @@
 public import Foundation
 
 /// The folder in which runs leave their evidence: one folder for each run, and `latest`, a link to the newest.
-public struct EvidenceStore: Sendable {
+@_documentation(visibility: internal) public struct EvidenceStore: Sendable {
     /// The folder; it need not exist yet.
     public let root: URL
 

@@ -1,7 +1,7 @@
 import Foundation
 
 /// The computer that a run takes place on.
-public struct Host: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct Host: Codable, Sendable, Equatable {
     /// The operating system's full name, such as `Debian GNU/Linux 12 (bookworm)`.
     public var system: String
     /// The kernel's name and release, such as `Linux 6.1.0-18-amd64`.

@@ -3,7 +3,7 @@ public import Foundation
 /// The conditions of a whole run, such as host, lab and sources: the content of `run.json`.
 ///
 /// It is written when the run opens and again whenever more is known. What is not known is left out.
-public struct RunRecord: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct RunRecord: Codable, Sendable, Equatable {
     /// The schema that this code writes.
     public static let currentSchema = "drill-run/1"
 
@@ -79,7 +79,7 @@ public struct RunRecord: Codable, Sendable, Equatable {
 }
 
 /// SHA-256 digests, in lower-case hexadecimal, of what went into a run; absent until known.
-public struct Digests: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct Digests: Codable, Sendable, Equatable {
     /// What configured the guests: the files of ``ProfileMaterials``.
     public var plays: String?
     /// What the machine image was built from: its key in the cache.

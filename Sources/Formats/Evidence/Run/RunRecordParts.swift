@@ -1,5 +1,5 @@
 /// The accelerator that ran the guests' instructions, and why it was chosen.
-public struct Acceleration: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct Acceleration: Codable, Sendable, Equatable {
     /// The accelerator that was used, such as `emulation`.
     public var name: String
     /// The accelerators that were tried with a guest kernel, or were found to be missing, such as `kvm`.
@@ -16,7 +16,7 @@ public struct Acceleration: Codable, Sendable, Equatable {
 }
 
 /// One component as it was seen in the guests, compared with prod and with what the profile declares.
-public struct ParityObservation: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct ParityObservation: Codable, Sendable, Equatable {
     /// How the observed compares with the expected.
     public enum Comparison: String, Codable, Sendable {
         /// As declared.
@@ -47,7 +47,7 @@ public struct ParityObservation: Codable, Sendable, Equatable {
 }
 
 /// One check of the sandbox's isolation.
-public struct BoundaryCheck: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct BoundaryCheck: Codable, Sendable, Equatable {
     /// From where and what was tried, such as `operator: routes`.
     public var check: String
     /// Whether the isolation held.

@@ -4,7 +4,7 @@ public import Foundation
 ///
 /// These are kept in the run's `not-run.json`. The chain does not cover that file: it can only say that something was
 /// not drilled, and the gate asks for a verdict either way.
-public struct SkippedCase: Codable, Sendable, Hashable {
+@_documentation(visibility: internal) public struct SkippedCase: Codable, Sendable, Hashable {
     private struct File: Codable {
         var schema = SkippedCase.schema
         var cases: [SkippedCase]

@@ -6,7 +6,7 @@ package import Foundation
 /// text. Each of these may be percent-encoded, or escaped as in JSON once or twice. Vault prints its shares both in
 /// base64 and in hexadecimal, so a base64 secret is also found as the hexadecimal of the bytes that it encodes. Not
 /// found: base64 broken over lines, a secret cut in two by shell quoting, and one split over two texts.
-public struct Redactor: Sendable {
+@_documentation(visibility: internal) public struct Redactor: Sendable {
     /// A redactor that knows no secrets.
     public static let none = Redactor()
 

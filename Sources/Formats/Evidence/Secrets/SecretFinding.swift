@@ -1,5 +1,6 @@
 /// A place where a secret was found that should not be there; it never contains the secret itself.
-public struct SecretFinding: Sendable, Hashable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct SecretFinding: Sendable, Hashable, CustomStringConvertible
+{
     /// The file's path, as it was given to the scan.
     public var file: String
     /// The line, counted from 1; 0 if the finding is about the file's name or the file as a whole.

@@ -2,7 +2,7 @@ public import Foundation
 
 /// Searches for secrets where there must be none: known values in every encoding that a redactor knows, and whatever
 /// looks like a secret.
-public struct SecretScan: Sendable {
+@_documentation(visibility: internal) public struct SecretScan: Sendable {
     private let known: Redactor
 
     /// Creates a scan for the secrets that this redactor knows, and for everything that looks like a secret.

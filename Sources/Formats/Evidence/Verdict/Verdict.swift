@@ -7,7 +7,7 @@ package import Foundation
 /// out and never as zero. `notes`, `mutation`, `lostWrites`, `providerLimits`, `wallLowered` and a substitution's
 /// `standIn` are left out if there is nothing to report, and so are `warnings`, `unreadStores`, `longestGapSeconds` and
 /// `probeFailedSeconds`; `kind` and `base` are left out of a drill's verdict.
-public struct Verdict: Codable, Sendable, Equatable {
+@_documentation(visibility: internal) public struct Verdict: Codable, Sendable, Equatable {
     /// The schema that this code writes, and the only one that it reads.
     public static let currentSchema = "drill-verdict/1"
     /// The reason of a case without a verdict: its file cannot tell whether it still runs or was cut off.

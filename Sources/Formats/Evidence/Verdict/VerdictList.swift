@@ -1,7 +1,7 @@
 public import Foundation
 
 /// All verdicts of one run, in the order of their folders' names.
-public struct VerdictList: Sendable, Equatable {
+@_documentation(visibility: internal) public struct VerdictList: Sendable, Equatable {
     /// The run's name.
     public let run: String
     /// A case that was begun.

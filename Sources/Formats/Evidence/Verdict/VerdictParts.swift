@@ -1,5 +1,5 @@
 /// Who carries out a step.
-public enum StepRole: String, Codable, Sendable {
+@_documentation(visibility: internal) public enum StepRole: String, Codable, Sendable {
     /// A shell block that is run.
     case agent
     /// An item that the simulated operator plays.

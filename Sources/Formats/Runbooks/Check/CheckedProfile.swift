@@ -2,7 +2,7 @@ import Basics
 import Foundation
 
 /// What the check knows about the profile that would drill a runbook; nil parts are not checked, as the report says.
-public struct CheckedProfile {
+@_documentation(visibility: internal) public struct CheckedProfile {
     /// The names of the placeholders that the sandbox has values for.
     public var bindings: Set<String> = []
     /// The `[HUMAN]` items that the simulated operator plays.
@@ -61,7 +61,7 @@ public struct CheckedProfile {
 }
 
 /// The programs in some folders of one side of a sandbox; all of these folders are on its `PATH`.
-public struct ProgramSet: Sendable, Hashable {
+@_documentation(visibility: internal) public struct ProgramSet: Sendable, Hashable {
     private var folders: [String: Set<String>] = [:]
 
     /// Takes absolute paths as the sandbox sees them.

@@ -1,5 +1,5 @@
 /// Checks which sections of a runbook can be drilled, without starting a machine.
-public enum RunbookCheck {
+@_documentation(visibility: internal) public enum RunbookCheck {
     static let noDrill = "no drill tests this section; give it a row in RECOVERY_MAP.md"
 
     /// A finding for every section that has steps or is named in the map, in the order of the lines, without notes.

@@ -1,7 +1,7 @@
 import Foundation
 
 /// Findings as text for a terminal, or as JSON.
-public enum RunbookReport {
+@_documentation(visibility: internal) public enum RunbookReport {
     /// Each section's steps, what is not run and the findings, and the count at the end.
     public static func text(_ findings: [SectionFinding]) -> String {
         let sections = findings.filter { $0.part != .settings }

@@ -1,5 +1,5 @@
 /// Whether one section can be drilled, and if not, why.
-public struct SectionFinding: Sendable, Hashable {
+@_documentation(visibility: internal) public struct SectionFinding: Sendable, Hashable {
     /// What the findings are about.
     enum Part: Sendable {
         case section

@@ -1,5 +1,5 @@
 /// Writes the manifest lines that would resolve a check's findings.
-public enum Suggestions {
+@_documentation(visibility: internal) public enum Suggestions {
     /// A `runbook:` mapping with words in capitals to fill in.
     ///
     /// A line is commented out if it only resolves a note, skips a command whose program is missing, or turns off the

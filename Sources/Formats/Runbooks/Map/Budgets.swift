@@ -1,5 +1,5 @@
 /// How long a recovery may take.
-public struct RecoveryBudget: Sendable, Hashable {
+@_documentation(visibility: internal) public struct RecoveryBudget: Sendable, Hashable {
     /// As written in the map, for example "10 min".
     public let text: String
     /// The same in seconds; more than 0.
@@ -30,7 +30,7 @@ public struct RecoveryBudget: Sendable, Hashable {
 }
 
 /// How much may be lost.
-public struct LossBudget: Codable, Sendable, Hashable {
+@_documentation(visibility: internal) public struct LossBudget: Codable, Sendable, Hashable {
     /// What the loss is counted in.
     public enum Measure: Codable, Sendable, Hashable {
         /// At most this many acknowledged writes.

@@ -1,6 +1,7 @@
 public import Foundation
 
 /// A day of the calendar in UTC, written as in ISO 8601: `2027-01-31`.
+@_documentation(visibility: internal)
 public struct Day: Sendable, Hashable, Comparable, Decodable, CustomStringConvertible {
     /// The ISO text, which sorts in calendar order.
     public let description: String

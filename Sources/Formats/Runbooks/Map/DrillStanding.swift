@@ -1,5 +1,5 @@
 /// Whether a drill's last verdict in the map still holds for the present text of its section.
-public struct DrillStanding: Sendable, Hashable {
+@_documentation(visibility: internal) public struct DrillStanding: Sendable, Hashable {
     /// How the last verdict relates to the present text.
     public enum State: Sendable, Hashable {
         /// The last verdict is for this text, and passed.

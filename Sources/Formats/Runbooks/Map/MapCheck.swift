@@ -1,5 +1,5 @@
 /// Compares RECOVERY_MAP.md with the runbooks and the drills.
-public struct MapCheck: Sendable {
+@_documentation(visibility: internal) public struct MapCheck: Sendable {
     /// The map.
     public let map: RecoveryMap
     /// The runbook of each profile; messages name it by its path.

@@ -1,5 +1,5 @@
 /// RECOVERY_MAP.md: which drill plays which section, its budgets, and its last result.
-public struct RecoveryMap: Sendable {
+@_documentation(visibility: internal) public struct RecoveryMap: Sendable {
     /// One drill of one section in one profile.
     public struct Row: Sendable, Hashable {
         /// The map's file name, for messages.

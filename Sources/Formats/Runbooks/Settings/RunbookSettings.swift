@@ -3,7 +3,7 @@ public import StrictYAML
 /// The settings for a runbook: the `runbook:` mapping of a profile's manifest.
 ///
 /// With the default value a runbook is read and run as if there were no manifest.
-public struct RunbookSettings: Sendable, Hashable {
+@_documentation(visibility: internal) public struct RunbookSettings: Sendable, Hashable {
     /// Which parts of the text are steps.
     public enum Reading: String, Sendable, CaseIterable {
         /// Only fences marked `sh`, `bash` or `shell`, exactly as written.

@@ -63,7 +63,7 @@ package struct Shortfall {
     }
 
     private static func missingItems(
-        for drillCase: RequiredDrill.Case, of drill: RequiredDrill, in promotion: Promotion
+        for drillCase: RequiredRun.Case, of drill: RequiredRun, in promotion: Promotion
     ) -> [Item] {
         let kindOfCase = kind(of: drill)
         var runsToMake: [Item.Kind] = []
@@ -85,7 +85,7 @@ package struct Shortfall {
 
     /// Returns the earlier runs of a case, including outdated ones.
     private static func runs(
-        of drillCase: RequiredDrill.Case, in drill: RequiredDrill, among verdicts: [ProvenVerdict]
+        of drillCase: RequiredRun.Case, in drill: RequiredRun, among verdicts: [ProvenVerdict]
     ) -> [ProvenVerdict] {
         let runs = verdicts.filter { verdict in
             verdict.profile == drill.profile && verdict.drill == drill.drill
@@ -95,7 +95,7 @@ package struct Shortfall {
         return runs.filter { $0.case == drillCase.name }
     }
 
-    private static func kind(of drill: RequiredDrill) -> Item.Kind {
+    private static func kind(of drill: RequiredRun) -> Item.Kind {
         if drill.section != nil { return .drill }
         return drill.isApply ? .apply : .fidelityGate
     }

@@ -32,7 +32,7 @@ struct CaseJudge {
     let changedFiles: @Sendable (ProvenVerdict) -> [String]
 
     func state(ofCase name: String, in row: RecoveryMap.Row, for classes: Set<ChangeClass>)
-        -> RequiredDrill.Case
+        -> RequiredRun.Case
     {
         let caseVerdicts = verdicts.filter { verdict in
             verdict.isOfDrill && verdict.profile == row.profile && verdict.drill == row.drill
@@ -49,11 +49,11 @@ struct CaseJudge {
     func state(
         ofCheck check: String, as changeCase: ChangeCase, in profile: String, with digests: ProfileDigests,
         for classes: Set<ChangeClass>
-    ) -> RequiredDrill.Case {
+    ) -> RequiredRun.Case {
         let name = Self.displayName(of: changeCase, inCheck: check)
         let onAnyBase = verdicts(ofCheck: check, as: changeCase, in: profile)
         let onThisBase = onAnyBase.filter(digests.fitsBase)
-        var result = RequiredDrill.Case(name: name, obstacles: [])
+        var result = RequiredRun.Case(name: name, obstacles: [])
         if !onThisBase.isEmpty {
             let requirement = Requirement(profile: profile, materials: digests.head, classes: classes)
             result = state(named: name, from: onThisBase, against: requirement)
@@ -103,9 +103,9 @@ struct CaseJudge {
 
     private func state(
         named name: String, from oldestFirst: [ProvenVerdict], against requirement: Requirement
-    ) -> RequiredDrill.Case {
+    ) -> RequiredRun.Case {
         let obstacles = obstacles(among: oldestFirst.reversed(), against: requirement)
-        var result = RequiredDrill.Case(name: name, obstacles: obstacles)
+        var result = RequiredRun.Case(name: name, obstacles: obstacles)
         guard obstacles.isEmpty else { return result }
 
         let withSameInputs = oldestFirst.filter { $0.materials == requirement.materials }

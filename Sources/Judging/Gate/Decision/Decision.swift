@@ -10,7 +10,7 @@ struct Decision: Sendable {
     let reasons: [String]
     let pathsToApprove: [String]
     /// The drills and checks that the change requires.
-    let drills: [RequiredDrill]
+    let drills: [RequiredRun]
     /// Hints that suggest more checks for the policy; the hints do not affect the decision.
     var notes: [String] = []
 

@@ -68,7 +68,7 @@ struct DecisionJSON: Encodable {
         reasons = [reason]
     }
 
-    private static func encodable(_ drillCase: RequiredDrill.Case) -> Drill.Case {
+    private static func encodable(_ drillCase: RequiredRun.Case) -> Drill.Case {
         Drill.Case(
             name: drillCase.name, missing: drillCase.obstacles.map(\.message),
             warning: drillCase.earlierFailures,

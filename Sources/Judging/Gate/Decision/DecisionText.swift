@@ -20,7 +20,7 @@ enum DecisionText {
         return ["", title] + items.map { "  \($0)" }
     }
 
-    private static func paragraph(about drill: RequiredDrill) -> [String] {
+    private static func paragraph(about drill: RequiredRun) -> [String] {
         var lines = ["", heading(of: drill)]
         for drillCase in drill.cases {
             let status = drillCase.obstacles.isEmpty ? "passed " : "missing"
@@ -45,7 +45,7 @@ enum DecisionText {
         return line
     }
 
-    private static func heading(of drill: RequiredDrill) -> String {
+    private static func heading(of drill: RequiredRun) -> String {
         let classes = drill.classes.map(\.rawValue).joined(separator: ", ")
         let section = drill.section.map { ", \"\($0)\"" } ?? ""
         let why =
@@ -54,7 +54,7 @@ enum DecisionText {
         return "\(drill.drill), profile \(drill.profile)\(section), \(why):"
     }
 
-    private static func details(of drillCase: RequiredDrill.Case) -> [String] {
+    private static func details(of drillCase: RequiredRun.Case) -> [String] {
         var lines = drillCase.obstacles.map(\.message)
         // A bad-night variant applies the same change as its original case, so the effects are not listed again.
         if !drillCase.isVariant, let change = drillCase.applied?.change {

@@ -54,7 +54,7 @@ enum NextSteps {
     }
 
     /// Cases with the same `--after DRILL` share one command, and so do all cases without `--after`.
-    private static func applyCommands(for checks: [RequiredDrill], in profile: String, base: String)
+    private static func applyCommands(for checks: [RequiredRun], in profile: String, base: String)
         -> [String]
     {
         let changeCases = checks.flatMap { $0.cases(needing: [.drill, .signedDrill]) }.map(\.changeCase)
@@ -70,7 +70,7 @@ enum NextSteps {
     }
 
     private static func drillCommands(
-        for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
+        for drills: [RequiredRun], in profile: String, under configuration: GateConfiguration
     ) -> [String] {
         guard !drills.isEmpty else { return [] }
         var command = runCommand(for: drills, in: profile, under: configuration)
@@ -87,7 +87,7 @@ enum NextSteps {
     }
 
     private static func runCommand(
-        for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
+        for drills: [RequiredRun], in profile: String, under configuration: GateConfiguration
     ) -> String {
         let names = drills.map(\.drill)
         let needsBadNight = drills.flatMap(\.missing).contains(where: \.isVariant)
@@ -105,7 +105,7 @@ enum NextSteps {
         return command
     }
 
-    private static func controlCommand(for drill: RequiredDrill) -> String {
+    private static func controlCommand(for drill: RequiredRun) -> String {
         // `--new` forces a new run. Otherwise the command could reuse an old result that the gate has rejected.
         var line =
             "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"
@@ -119,19 +119,19 @@ enum NextSteps {
         return line
     }
 
-    private static func caseOption(for drillCase: RequiredDrill.Case) -> String {
+    private static func caseOption(for drillCase: RequiredRun.Case) -> String {
         let escaped = drillCase.name.replacing("'", with: #"'\''"#)
         return " --case '\(escaped)'"
     }
 }
 
 extension Decision {
-    fileprivate func drills(needing remedies: Set<Obstacle.Remedy>) -> [RequiredDrill] {
+    fileprivate func drills(needing remedies: Set<Obstacle.Remedy>) -> [RequiredRun] {
         drills.filter { !$0.cases(needing: remedies).isEmpty }
     }
 }
 
-extension RequiredDrill {
+extension RequiredRun {
     fileprivate func cases(needing remedies: Set<Obstacle.Remedy>) -> [Case] {
         cases.filter { $0.needs(anyOf: remedies) }
     }

@@ -6,8 +6,8 @@ import Runbooks
 /// Uses the results of `Apply` to find which other runs and approvals a change needs.
 extension PromotionGate {
     /// Judges each way in which the change must be applied; the first case is always the plain one.
-    func casesOfApply(in profile: String, judgedBy judgeCase: (ChangeCase) -> RequiredDrill.Case)
-        -> [RequiredDrill.Case]
+    func casesOfApply(in profile: String, judgedBy judgeCase: (ChangeCase) -> RequiredRun.Case)
+        -> [RequiredRun.Case]
     {
         let plain = judgeCase(.plain)
         let harmfulRuns = harmfulRunsOnRestoredData(in: profile)
@@ -32,7 +32,7 @@ extension PromotionGate {
         return .drill("it is required, since run \(harmful.run) \(result)")
     }
 
-    private func casesRequiredByPolicy(after plain: RequiredDrill.Case) -> [ChangeCase] {
+    private func casesRequiredByPolicy(after plain: RequiredRun.Case) -> [ChangeCase] {
         var required: [ChangeCase] = []
         // If no changed file could take effect in the lab, a bad night has nothing to test.
         let noFileTookEffect = plain.applied?.change?.appliesNothing == true
@@ -65,7 +65,7 @@ extension PromotionGate {
     }
 
     /// Records what a person must approve in a case, and blocks the case until that is approved.
-    func addingApprovals(to drillCase: RequiredDrill.Case, in profile: String) -> RequiredDrill.Case {
+    func addingApprovals(to drillCase: RequiredRun.Case, in profile: String) -> RequiredRun.Case {
         guard let verdict = drillCase.countedVerdict, let change = verdict.change else { return drillCase }
         var result = drillCase
         result.toApprove = Self.allowedLosses(in: change, afterDrill: drillCase.changeCase.afterDrill)
@@ -126,7 +126,7 @@ extension PromotionGate {
         }
     }
 
-    func untriedRealBackups(in checks: [RequiredDrill]) -> [String] {
+    func untriedRealBackups(in checks: [RequiredRun]) -> [String] {
         var notes: [String] = []
         for check in checks {
             let drillsRestoringTouchedData = check.countedVerdict?.change?.realBackupDrills ?? []
@@ -141,9 +141,8 @@ extension PromotionGate {
     }
 
     /// Finds and judges the drills that restore the data touched by the change.
-    func restoringDrills(after checks: [RequiredDrill], besides required: [RequiredDrill]) -> [RequiredDrill]
-    {
-        var drills: [RequiredDrill] = []
+    func restoringDrills(after checks: [RequiredRun], besides required: [RequiredRun]) -> [RequiredRun] {
+        var drills: [RequiredRun] = []
         for check in checks {
             let touchedDataByDrill = check.countedVerdict?.change?.restoringDrills ?? [:]
             for row in configuration.map.rows where row.profile == check.profile {
@@ -162,7 +161,7 @@ extension PromotionGate {
     ///
     /// For example, the zone file of a DNS provider has no effect in the lab, so `drillctl apply` cannot test it. If no
     /// drill and no other check covers the class `dns`, that file is untested.
-    func untestedFiles(after checks: [RequiredDrill], touches: [Classification.Touch]) -> [String] {
+    func untestedFiles(after checks: [RequiredRun], touches: [Classification.Touch]) -> [String] {
         var reasons: [String] = []
         for check in checks {
             let classesWithoutOtherTest = classesCoveredOnly(by: check, among: checks)
@@ -179,7 +178,7 @@ extension PromotionGate {
     }
 
     private func classesCoveredOnly(
-        by check: RequiredDrill, among checks: [RequiredDrill]
+        by check: RequiredRun, among checks: [RequiredRun]
     ) -> Set<ChangeClass> {
         let otherChecks = checks.filter { $0.profile == check.profile && $0.drill != check.drill }
         let drillRows = configuration.map.rows.filter { $0.profile == check.profile }
@@ -187,7 +186,7 @@ extension PromotionGate {
         return Set(check.classes).subtracting(coveredElsewhere)
     }
 
-    private func unappliedPaths(of check: RequiredDrill) -> [String] {
+    private func unappliedPaths(of check: RequiredRun) -> [String] {
         let pathsInVerdict = check.countedVerdict?.change?.unappliedFiles ?? []
         guard let profile = configuration.profiles[check.profile] else { return pathsInVerdict }
         // The caller needs paths from the top of the repository, such as `drills/prod/site.yml`. A path in the verdict
@@ -197,7 +196,7 @@ extension PromotionGate {
     }
 }
 
-extension RequiredDrill {
+extension RequiredRun {
     fileprivate func isListed(in row: RecoveryMap.Row) -> Bool {
         profile == row.profile && drill == row.drill && section == row.section
     }
@@ -206,7 +205,7 @@ extension RequiredDrill {
     fileprivate var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
 }
 
-extension RequiredDrill.Case {
+extension RequiredRun.Case {
     /// The verdict that reports the change's effects; nil if the case has any obstacle other than a missing approval.
     fileprivate var countedVerdict: ProvenVerdict? {
         obstacles.allSatisfy { $0.remedy == .approval } ? applied : nil

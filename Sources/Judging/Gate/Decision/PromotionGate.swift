@@ -64,7 +64,7 @@ struct PromotionGate: Sendable {
     }
 
     private func gapsInEvidence(
-        for classes: [ChangeClass], in classification: Classification, checks: [RequiredDrill]
+        for classes: [ChangeClass], in classification: Classification, checks: [RequiredRun]
     ) -> [String] {
         var reasons = classes.flatMap { missingDrills(for: $0, in: classification, checks: checks) }
         reasons += classes.flatMap { missingComponents(for: $0, in: classification) }
@@ -77,8 +77,8 @@ struct PromotionGate: Sendable {
         return reasons
     }
 
-    func state(of row: RecoveryMap.Row, for classes: [ChangeClass]) -> RequiredDrill {
-        var cases: [RequiredDrill.Case] = []
+    func state(of row: RecoveryMap.Row, for classes: [ChangeClass]) -> RequiredRun {
+        var cases: [RequiredRun.Case] = []
         for name in row.cases {
             var drillCase = judge.state(ofCase: name, in: row, for: Set(classes))
             if let obstacle = controls?.obstacle(forCase: name, in: row) {
@@ -91,7 +91,7 @@ struct PromotionGate: Sendable {
             variant.isVariant = true
             cases.append(variant)
         }
-        return RequiredDrill(
+        return RequiredRun(
             profile: row.profile, drill: row.drill, section: row.section, classes: classes, cases: cases)
     }
 
@@ -110,7 +110,7 @@ struct PromotionGate: Sendable {
     }
 
     private func missingDrills(
-        for changeClass: ChangeClass, in classification: Classification, checks: [RequiredDrill]
+        for changeClass: ChangeClass, in classification: Classification, checks: [RequiredRun]
     ) -> [String] {
         let profilesWithDrill = rows(covering: changeClass).map(\.profile)
         let profilesWithCheck = checks.filter { $0.classes.contains(changeClass) }.map(\.profile)
@@ -143,9 +143,9 @@ struct PromotionGate: Sendable {
     }
 
     private func requiredChecks(for classes: [ChangeClass], in classification: Classification)
-        -> [RequiredDrill]
+        -> [RequiredRun]
     {
-        var checks: [RequiredDrill] = []
+        var checks: [RequiredRun] = []
         for profile in configuration.policy.checks.keys.sorted() {
             for check in [Verdict.applySuite] + Verdict.gateSuites {
                 let requiringClasses = classes.filter { changeClass in
@@ -174,22 +174,21 @@ struct PromotionGate: Sendable {
     }
 
     /// Judges the cases of a check; `Apply` can have several cases, and every other check has exactly one.
-    private func state(ofCheck check: String, in profile: String, for classes: [ChangeClass]) -> RequiredDrill
-    {
+    private func state(ofCheck check: String, in profile: String, for classes: [ChangeClass]) -> RequiredRun {
         let digests = profiles[profile] ?? ProfileDigests()
-        func judgeCase(_ changeCase: ChangeCase) -> RequiredDrill.Case {
+        func judgeCase(_ changeCase: ChangeCase) -> RequiredRun.Case {
             judge.state(ofCheck: check, as: changeCase, in: profile, with: digests, for: Set(classes))
         }
         let isApply = check == Verdict.applySuite
         let cases = isApply ? casesOfApply(in: profile, judgedBy: judgeCase) : [judgeCase(.plain)]
-        return RequiredDrill(
+        return RequiredRun(
             profile: profile, drill: check, section: nil, classes: classes,
             cases: cases.map { addingApprovals(to: $0, in: profile) })
     }
 
     /// Finds and judges the drills that the classes require, in the order of the map.
     private func requiredDrills(for classes: [ChangeClass], in classification: Classification)
-        -> [RequiredDrill]
+        -> [RequiredRun]
     {
         var required: [(row: RecoveryMap.Row, classes: [ChangeClass])] = []
         for changeClass in classes {

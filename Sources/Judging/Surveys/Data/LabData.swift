@@ -236,7 +236,7 @@ package struct LabData: Sendable {
     /// Whether a path belongs to the live data of a service.
     ///
     /// A service may write to its own files while a backup job runs. Those files are not the job's output.
-    package func isNoCopy(_ path: String, on machine: String) -> Bool {
+    package func isLiveData(_ path: String, on machine: String) -> Bool {
         let isInBackupFolder = backups[machine, default: []].contains(where: path.isAt)
         let isInDataOfService = files.contains { file in
             file.machine == machine && !file.services.isEmpty && path.isAt(file.path)

@@ -22,7 +22,7 @@ extension Checkout {
 }
 
 /// The providers that there are.
-public enum Providers {
+@_documentation(visibility: internal) public enum Providers {
     /// All of them, the fastest first.
     public static var all: [any Provider] { [ContainerMachines(), VirtualMachines()] }
 

@@ -1,7 +1,7 @@
 import Foundation
 
 /// What a drill does, declared once for its suite and for the commands that explain it or run it by hand.
-public struct Experiment: Sendable {
+@_documentation(visibility: internal) public struct Experiment: Sendable {
     /// Its name: the suite's under `Drills/`, and the drill's in RECOVERY_MAP.md.
     public let name: String
     /// What goes wrong, in one sentence.

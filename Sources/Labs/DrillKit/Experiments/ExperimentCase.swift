@@ -1,5 +1,5 @@
 /// One way in which an experiment goes wrong.
-public struct ExperimentCase: Sendable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct ExperimentCase: Sendable, CustomStringConvertible {
     /// Its name in verdicts and in RECOVERY_MAP.md.
     public let name: String
     /// The machine that is made Vault's leader before the fault.
@@ -36,7 +36,7 @@ extension Duration {
 }
 
 /// A fault that strikes again in the middle of the recovery, after which the section is begun again.
-public struct Relapse: Sendable {
+@_documentation(visibility: internal) public struct Relapse: Sendable {
     /// Words of the last step that is done before the fault strikes again.
     public let after: String
     /// What goes wrong.

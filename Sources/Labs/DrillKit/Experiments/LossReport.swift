@@ -1,7 +1,7 @@
 import Foundation
 
 /// What a section must report about writes that nobody can bring back: a section that hides a loss has failed.
-public struct LossReport: Sendable {
+@_documentation(visibility: internal) public struct LossReport: Sendable {
     /// Words that one of its steps must print.
     public let words: String
     /// Whether more writes may be lost than RECOVERY_MAP.md allows, because a backup was already broken before the fault.

@@ -6,7 +6,7 @@ public import Ledger
 ///
 /// The exit status of an injection confirms nothing: ``confirm(in:)`` checks from another place than ``inject(into:)`` acts
 /// in. To add a fault, add one file here and one case in `Experiments/`.
-public protocol Fault: Sendable {
+@_documentation(visibility: internal) public protocol Fault: Sendable {
     /// What goes wrong, in a word or two, as verdicts record it.
     var kind: String { get }
     /// What it hits: a machine, or several.

@@ -5,7 +5,7 @@ public import Machines
 
 /// What a trial measured: how fast the ledger's clients can write to a healthy lab, and how much they slow its app
 /// down.
-public struct LoadTrial: Sendable {
+@_documentation(visibility: internal) public struct LoadTrial: Sendable {
     /// How fast each store took its writes, by its name.
     public let paces: [String: LedgerPace]
     /// How many seconds each health check of the app took, database and volume included, without the ledger's clients.

@@ -2,7 +2,7 @@ public import Machines
 import Operator
 
 /// The manual actions that a person can take at the machines, such as switching one on.
-public struct HumanHands: Sendable {
+@_documentation(visibility: internal) public struct HumanHands: Sendable {
     private let sandbox: Sandbox
 
     var steps: ManualSteps {

@@ -2,7 +2,7 @@ import Boundary
 import LabInfrastructure
 
 /// The files of a safe: which secrets are in them, and whether others could read them.
-public struct SafeKeeping: Sendable {
+@_documentation(visibility: internal) public struct SafeKeeping: Sendable {
     /// The safe's folder.
     public let folder: String
 

@@ -4,7 +4,7 @@ import Foundation
 public import Machines
 
 /// Profile `lab`: the services run directly on the machines, configured by the profile's Ansible plays.
-public struct ServicesProfile: LabProfile {
+@_documentation(visibility: internal) public struct ServicesProfile: LabProfile {
     /// The machines to make, with their disks, host names and forwarded ports.
     public internal(set) var plan: LabPlan
 

@@ -4,7 +4,7 @@ public import Machines
 /// One case of profile `lab` as it runs, in terms of that lab's own faults and cases.
 ///
 /// Each method forwards to `CaseRun`, which drills any profile.
-public actor Drill {
+@_documentation(visibility: internal) public actor Drill {
     /// The lab that is broken and recovered.
     public nonisolated let lab: Lab
     private let run: CaseRun

@@ -2,7 +2,7 @@ public import Evidence
 public import Machines
 
 /// Everything that a drill of profile `lab` needs from this host; `DrillEnvironment` is the same for any profile.
-public struct Workshop: Sendable {
+@_documentation(visibility: internal) public struct Workshop: Sendable {
     /// The checkout that the drills run from.
     public let checkout: Checkout
     /// The profile's folder.

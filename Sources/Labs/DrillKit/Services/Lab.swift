@@ -4,7 +4,7 @@ import Ledger
 public import Machines
 
 /// A restored sandbox with its services: all that a fault or a drill knows of the lab.
-public struct Lab: Sendable {
+@_documentation(visibility: internal) public struct Lab: Sendable {
     /// The isolated sandbox with the lab's machines.
     public let sandbox: Sandbox
     /// The lab's Vault.

@@ -11,7 +11,7 @@ import Synchronization
 ///
 /// It runs only in drills that need it (``ExperimentCase/isKeptOffsite``), because its visits cost the emulated
 /// machines time.
-public final class Offsite: Sendable {
+@_documentation(visibility: internal) public final class Offsite: Sendable {
     /// Its disk, which a person can take away and bring back.
     public let disk: OffsiteDisk
     private let sandbox: Sandbox

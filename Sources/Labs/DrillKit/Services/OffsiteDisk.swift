@@ -5,7 +5,7 @@ import Machines
 /// The disk of the off-site box.
 ///
 /// In the box, copies are written to it. Plugged into the operator's laptop, it can be read.
-public struct OffsiteDisk: Sendable {
+@_documentation(visibility: internal) public struct OffsiteDisk: Sendable {
     /// The disk's folder on the host while the disk is in the box.
     let place: String
     /// The folder on the host in which disks appear that are plugged into the laptop.

@@ -1,5 +1,5 @@
 /// What the nodes of Vault answer at one moment, each asked separately.
-public struct Survey: Sendable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct Survey: Sendable, CustomStringConvertible {
     /// One node's answer.
     enum Node: Sendable, Equatable {
         /// It answers and is sealed.

@@ -2,7 +2,7 @@ import Boundary
 import Machines
 
 /// The lab's Vault: a server on each machine, raft between them, sealed after every start.
-public struct Vault: Sendable {
+@_documentation(visibility: internal) public struct Vault: Sendable {
     /// The nodes by machine, in the plan's order.
     let nodes: [VaultNode]
     /// The sandbox's secrets.

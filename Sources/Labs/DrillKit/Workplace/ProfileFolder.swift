@@ -3,7 +3,7 @@ public import Operator
 public import Runbooks
 
 /// One folder under `Fixtures/`: a profile's runbook, human, plays, inventory and parity manifest.
-public struct ProfileFolder: Sendable {
+@_documentation(visibility: internal) public struct ProfileFolder: Sendable {
     /// The profile's name.
     public let name: String
     /// The folder on this host.

@@ -115,7 +115,7 @@ package struct BackupJobs {
             in: survey, newBackups: newCopies)
         for (number, own) in copies {
             jobs[number]?.places += own.filter { machine, paths in
-                !paths.allSatisfy { withBackups.isNoCopy($0, on: machine) }
+                !paths.allSatisfy { withBackups.isLiveData($0, on: machine) }
             }.keys.sorted()
         }
         coverage = DataCoverage(

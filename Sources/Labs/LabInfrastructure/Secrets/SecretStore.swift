@@ -3,7 +3,7 @@ import Foundation
 import StrictYAML
 
 /// The folder in which a profile's plays leave keys, tokens and state: `/safe` inside a sandbox.
-public struct SecretStore: Sendable {
+@_documentation(visibility: internal) public struct SecretStore: Sendable {
     /// The folder on this host.
     public let folder: String
 

@@ -143,7 +143,7 @@ struct ManifestSystem: SurveyedSystem {
     private func restartAroundChange(_ machines: [String], within timeout: Duration) async throws {
         async let earlier = try? services(since: [Service].memory, onlyDeaths: true)
         let running = try await RunningUnits(in: testbed)
-        let watch = await HopeWatch(of: self, ignoring: earlier?.restless ?? [])
+        let watch = await BrokenServiceWatch(of: self, ignoring: earlier?.restless ?? [])
         try await sandbox.restart(machines, slowdown: testbed.slowdown) {
             try await watch.during { try await profile.afterBoot.run(in: testbed) }
         }

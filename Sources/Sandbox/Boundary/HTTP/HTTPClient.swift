@@ -7,7 +7,7 @@ import Synchronization
 ///
 /// The requests of one client run one after the other on its own thread. A request that must not wait for others needs
 /// a client of its own.
-public final class HTTPClient: Sendable {
+@_documentation(visibility: internal) public final class HTTPClient: Sendable {
     /// The path of the Unix socket that every request goes through.
     public let socket: String
     /// Scheme, name and port, such as `https://pi1:8200`; the name is what the certificate is checked against.

@@ -1,7 +1,7 @@
 /// Why there is no answer.
 ///
 /// It names method and URL, never header fields, query or body, which may hold secrets.
-public struct HTTPError: Error, Sendable, CustomStringConvertible {
+@_documentation(visibility: internal) public struct HTTPError: Error, Sendable, CustomStringConvertible {
     /// The kinds of failure that a drill tells apart.
     public enum Kind: String, Sendable {
         /// Nothing listens on the socket.

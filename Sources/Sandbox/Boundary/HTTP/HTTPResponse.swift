@@ -1,5 +1,5 @@
 /// What a server answered; any status is a response, not an error.
-public struct HTTPResponse: Sendable {
+@_documentation(visibility: internal) public struct HTTPResponse: Sendable {
     /// The status code, such as 200 or 503.
     public var status: Int
     /// The header fields by lower-case name; if a field is repeated, its last value.

@@ -4,7 +4,7 @@ package import Subprocess
 ///
 /// Inherited variables (KUBECONFIG, VAULT_ADDR, SSH_AUTH_SOCK, PG*, proxies) could lead a command to prod. So it gets
 /// only the five variables below and those that the caller states.
-public enum CleanEnvironment {
+@_documentation(visibility: internal) public enum CleanEnvironment {
     /// The variables that every command gets.
     public static let base = [
         "PATH": "/tools:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",

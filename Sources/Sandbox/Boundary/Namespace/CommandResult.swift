@@ -1,5 +1,5 @@
 /// What a finished command left behind; a non-zero exit is a result, not an error.
-public struct CommandResult: Sendable {
+@_documentation(visibility: internal) public struct CommandResult: Sendable {
     /// The exit status, or 128 plus the signal's number when a signal ended it.
     public var exit: Int32
     /// Standard output, up to the output limit.

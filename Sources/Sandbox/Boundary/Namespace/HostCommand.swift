@@ -16,7 +16,7 @@ import Synchronization
 ///
 /// Each program leads its own process group. The whole group is killed at the deadline, or when the calling task is
 /// cancelled.
-public enum HostCommand {
+@_documentation(visibility: internal) public enum HostCommand {
     /// Runs a program of the host (image building, cache upkeep) to its end.
     ///
     /// - Parameters:

@@ -14,7 +14,7 @@ import Synchronization
 /// This process holds the write end of a pipe, the lifeline, and a process inside reads from it. When the pipe closes,
 /// the namespace's first process exits and the kernel kills everything else inside. That also happens when this process
 /// dies by SIGKILL.
-public final class Namespace: Sendable {
+@_documentation(visibility: internal) public final class Namespace: Sendable {
     /// The layout it was opened with.
     public let layout: NamespaceLayout
     /// The host's pid of the namespace's first process.

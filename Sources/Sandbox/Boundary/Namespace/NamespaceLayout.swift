@@ -1,5 +1,5 @@
 /// One file or folder of the host seen inside a namespace.
-public struct Mount: Sendable, Hashable {
+@_documentation(visibility: internal) public struct Mount: Sendable, Hashable {
     /// The absolute path on the host.
     public var source: String
     /// The absolute path inside.
@@ -18,7 +18,7 @@ public struct Mount: Sendable, Hashable {
 }
 
 /// What one sandbox's namespace holds.
-public struct NamespaceLayout: Sendable {
+@_documentation(visibility: internal) public struct NamespaceLayout: Sendable {
     /// The sandbox's id, such as `s-4f2a`; it stands in the argument list of the namespace's first process.
     public var id: String
     /// The host's files and folders that are seen inside, besides `/usr`.

@@ -14,7 +14,7 @@ import Subprocess
 /// A long-lived process inside a namespace (a machine, a disk server, a forward).
 ///
 /// It ends with `kill`, `terminate`, its namespace, or by itself; dropping this value does not end it.
-public final class NamespaceProcess: Sendable {
+@_documentation(visibility: internal) public final class NamespaceProcess: Sendable {
     /// The program's name, for messages.
     public let name: String
     /// The host's pid of the `nsenter` that leads the process group.

@@ -2,7 +2,7 @@
 ///
 /// It has a read-only `/usr`, a generated `/etc`, an empty `/tmp`, the operator's home and the mounts named here. Nothing
 /// else of the host or the sandbox is visible in it.
-public struct OperatorRoot: Sendable {
+@_documentation(visibility: internal) public struct OperatorRoot: Sendable {
     /// The host's folder that is `/home/operator`, writable.
     public var home: String
     /// Further mounts, such as the tools at `/tools` and the lab's CA at `/etc/ssl/lab-ca.pem`.

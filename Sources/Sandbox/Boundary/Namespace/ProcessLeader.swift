@@ -7,7 +7,7 @@ import Synchronization
 #endif
 
 /// Ends process groups in the order that leaves nothing behind.
-public enum ProcessLeader {
+@_documentation(visibility: internal) public enum ProcessLeader {
     /// Kills a running command by the pid of its group's leader.
     ///
     /// If the leader is an `nsenter`, only the program behind it is killed: `nsenter` then reaps the program and ends

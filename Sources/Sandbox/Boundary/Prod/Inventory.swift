@@ -1,7 +1,7 @@
 import Foundation
 
 /// Refuses an Ansible inventory that names prod, before any play runs.
-public enum Inventory {
+@_documentation(visibility: internal) public enum Inventory {
     /// Reads the inventory, a file or a folder with all below it, and throws when it holds a prod address.
     ///
     /// It searches the text, so group and host variables, comments and every spelling count. An address that a template

@@ -4,7 +4,7 @@ import Foundation
 ///
 /// This is a second barrier, since a sandbox has no route to them anyway. With it, a runbook or an inventory that names
 /// prod is refused with a line number, instead of failing in some step with "no route".
-public struct ProdAddresses: Sendable {
+@_documentation(visibility: internal) public struct ProdAddresses: Sendable {
     /// The networks that are prod's.
     let networks: [IPNetwork]
     /// Caches the result of ``address(in:)`` for each word, because most words of a runbook occur many times.

@@ -1,5 +1,5 @@
 /// A spelling of one of prod's addresses in a text.
-public struct ProdFinding: Sendable, Hashable {
+@_documentation(visibility: internal) public struct ProdFinding: Sendable, Hashable {
     /// The line, counted from 1.
     public var line: Int
     /// The word that holds the address, as the text spells it.

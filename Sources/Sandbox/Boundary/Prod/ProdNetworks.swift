@@ -85,7 +85,7 @@ extension ProdAddresses {
 }
 
 /// A text that names no network that could be prod's.
-public struct InvalidNetwork: Error, CustomStringConvertible {
+@_documentation(visibility: internal) public struct InvalidNetwork: Error, CustomStringConvertible {
     /// The text as it was given.
     public let text: String
     /// What is wrong with it, as the rest of a sentence.

@@ -4,7 +4,7 @@
 /// `setns`). Outside, only Unix sockets and netlink are allowed; netlink asks the kernel and sends nothing. io_uring is
 /// forbidden there, because a trace does not show what it opens. Only QEMU's programs may use it, to wait for files.
 /// Scripts/wall-trace.sh has the strace options that this needs.
-public struct SocketTrace: Sendable {
+@_documentation(visibility: internal) public struct SocketTrace: Sendable {
     /// A forbidden call outside every sandbox.
     public struct ForbiddenCall: Sendable, Hashable, CustomStringConvertible {
         /// The line of the trace.
@@ -73,7 +73,7 @@ public struct SocketTrace: Sendable {
 }
 
 /// Why a trace proves nothing.
-public struct TraceError: Error, CustomStringConvertible {
+@_documentation(visibility: internal) public struct TraceError: Error, CustomStringConvertible {
     /// What is wrong, where, and what to do next.
     public let description: String
 

@@ -1,7 +1,7 @@
 /// The checks of a sandbox's isolation, with which every run begins.
 ///
 /// If one of them fails, the run must not inject any fault.
-public struct BoundaryProof: Sendable {
+@_documentation(visibility: internal) public struct BoundaryProof: Sendable {
     /// One thing that was tried.
     public struct Check: Sendable {
         /// From where the check ran and what it checked, such as `operator: routes`.

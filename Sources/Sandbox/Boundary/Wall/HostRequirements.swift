@@ -1,7 +1,7 @@
 import Foundation
 
 /// What the host must have so that it can hold a namespace, and how to fix what is missing.
-public enum HostRequirements {
+@_documentation(visibility: internal) public enum HostRequirements {
     private static let tools = [
         (Bubblewrap.path, "bubblewrap"), (Bubblewrap.nsenter, "util-linux"),
         (Bubblewrap.setpriv, "util-linux"), (Bubblewrap.unshare, "util-linux"), ("/usr/sbin/ip", "iproute2"),

@@ -1,5 +1,5 @@
 /// The isolation rules in force: all of them, except when the hostile suite checks that it notices a missing one.
-public struct Wall: Sendable {
+@_documentation(visibility: internal) public struct Wall: Sendable {
     /// All rules, as used by everything but the hostile suite.
     public static let whole = Wall(missing: [])
 

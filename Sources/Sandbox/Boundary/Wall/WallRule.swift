@@ -1,7 +1,7 @@
 /// One rule of a sandbox's isolation; its raw value is the name that error messages quote.
 ///
 /// Tests/Swift/Boundary/Hostile/COUPLINGS.md has a row for each way to prod that a rule blocks.
-public enum WallRule: String, Sendable, Codable, CaseIterable {
+@_documentation(visibility: internal) public enum WallRule: String, Sendable, Codable, CaseIterable {
     /// The sandbox has its own network, whose only interfaces are loopback and its segment.
     case network = "no-route"
     /// Names come from a table made for the sandbox; no resolver outside is asked.

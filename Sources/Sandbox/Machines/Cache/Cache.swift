@@ -6,7 +6,7 @@ public import Foundation
 /// Each entry is stored under the digest of its inputs and shared by all processes. One process at a time builds it, in
 /// a folder beside its final place, and then renames that folder. So no entry is ever half-written, and none changes
 /// afterwards.
-public struct Cache: Sendable {
+@_documentation(visibility: internal) public struct Cache: Sendable {
     /// Its folder, outside every checkout.
     public let root: String
 

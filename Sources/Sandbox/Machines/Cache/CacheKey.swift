@@ -8,7 +8,7 @@ import Foundation
 /// contents, executable bits and link targets of all files below it. Other mode bits are ignored, since they depend on
 /// the umask of whoever checked the folder out. So are files that tools leave behind (`__pycache__`, an editor's
 /// `.site.yml.swp`).
-public struct CacheKey: Sendable {
+@_documentation(visibility: internal) public struct CacheKey: Sendable {
     private var inputs: [String: String] = [:]
 
     /// A key with no inputs yet.

@@ -2,7 +2,7 @@ import Boundary
 public import Foundation
 
 /// One thing in the cache that takes space.
-public struct CacheListing: Sendable, Hashable {
+@_documentation(visibility: internal) public struct CacheListing: Sendable, Hashable {
     /// What state it is in.
     public enum State: String, Sendable {
         /// Finished and not in use.
@@ -30,7 +30,7 @@ public struct CacheListing: Sendable, Hashable {
 }
 
 /// What to remove from the cache.
-public enum CachePrune: Sendable {
+@_documentation(visibility: internal) public enum CachePrune: Sendable {
     /// Everything that is not in use.
     case all
     /// What has not been used for this long.

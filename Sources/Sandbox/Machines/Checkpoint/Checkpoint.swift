@@ -5,7 +5,7 @@ public import Foundation
 ///
 /// Its folder holds the machines in their provider's format, `safe/` and `checkpoint.json`. Nothing in it ever
 /// changes: sandboxes write to files of their own.
-public struct Checkpoint: Sendable {
+@_documentation(visibility: internal) public struct Checkpoint: Sendable {
     /// What `checkpoint.json` says.
     public struct Description: Sendable, Codable {
         /// What the checkpoint can bring back.

@@ -5,7 +5,7 @@ import Foundation
 ///
 /// The provider builds in stages: the image, the machines after the profile's plays and, if it can freeze memory, the
 /// healthy lab. Each is cached under the digest of what went into it.
-public struct CheckpointBuilder: Sendable {
+@_documentation(visibility: internal) public struct CheckpointBuilder: Sendable {
     /// What makes the machines.
     public let provider: any Provider
     package let profile: any LabProfile

@@ -1,7 +1,7 @@
 import Foundation
 
 /// The processor of the guests: the host's own, or another one under emulation.
-public enum Architecture: String, Sendable {
+@_documentation(visibility: internal) public enum Architecture: String, Sendable {
     /// x86-64, named as Debian names it.
     case amd64
     /// 64-bit ARM, named as Debian names it.

@@ -1,5 +1,5 @@
 /// What every blank machine of a lab has: Debian with systemd, sshd, sudo and Python, and what is named here.
-public struct DebianImage: Sendable, Hashable {
+@_documentation(visibility: internal) public struct DebianImage: Sendable, Hashable {
     /// Debian's release, such as `bookworm`.
     public var suite: String
     /// Further packages, which are installed on every machine.

@@ -1,7 +1,7 @@
 /// What the machines of a lab are made of: names, addresses, memory, disks and the ports a harness may ask for.
 ///
 /// A plan is data only. What runs on the machines is a profile's business (see ``LabProfile``).
-public struct LabPlan: Sendable {
+@_documentation(visibility: internal) public struct LabPlan: Sendable {
     /// The profile's name, which is also its folder's name under `Fixtures/`.
     public var profile: String
     /// The profile's folder on this host: runbook, plays, inventory, parity manifest, image recipe.
@@ -83,7 +83,7 @@ public struct LabPlan: Sendable {
 }
 
 /// One machine of a plan.
-public struct MachineSpec: Sendable, Hashable {
+@_documentation(visibility: internal) public struct MachineSpec: Sendable, Hashable {
     /// The machine's name, as prod knows it: pi1, pi2, pi3.
     public let name: String
     /// Its IPv4 address on the sandbox's segment.
@@ -105,7 +105,7 @@ public struct MachineSpec: Sendable, Hashable {
 }
 
 /// A TCP port of a machine or of a floating address, which the harness reaches through a Unix socket.
-public struct Forward: Sendable, Hashable {
+@_documentation(visibility: internal) public struct Forward: Sendable, Hashable {
     /// The name of the machine or of the floating address.
     public let machine: String
     /// The port there.

@@ -1,7 +1,7 @@
 /// Turns plain machines into a lab.
 ///
 /// `Machines` makes the computers. A profile configures them, starts their services and knows when they are healthy.
-public protocol LabProfile: Sendable {
+@_documentation(visibility: internal) public protocol LabProfile: Sendable {
     /// The machines to make.
     var plan: LabPlan { get }
 

@@ -2,7 +2,7 @@ public import Foundation
 import Synchronization
 
 /// What the owner of a sandbox says about it, in its lease file.
-public struct LeaseRecord: Sendable, Codable {
+@_documentation(visibility: internal) public struct LeaseRecord: Sendable, Codable {
     /// The sandbox's id.
     public let id: String
     /// The process that owns the sandbox.

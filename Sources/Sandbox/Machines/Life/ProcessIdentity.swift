@@ -1,7 +1,7 @@
 import Foundation
 
 /// A process that cannot be mistaken for a later one with the same pid.
-public struct ProcessIdentity: Sendable, Codable, Hashable {
+@_documentation(visibility: internal) public struct ProcessIdentity: Sendable, Codable, Hashable {
     /// The process id as this host sees it.
     public let pid: Int32
     /// When it started, in clock ticks since the host booted (field 22 of `/proc/PID/stat`); 0 without /proc.

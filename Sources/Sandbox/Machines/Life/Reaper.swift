@@ -2,7 +2,7 @@ import Boundary
 import Foundation
 
 /// Removes what sandboxes of dead processes left behind.
-public struct Reaper: Sendable {
+@_documentation(visibility: internal) public struct Reaper: Sendable {
     /// What one reaping did.
     public struct Report: Sendable {
         /// What is known of each sandbox that was removed: its id and what it was for.

@@ -5,7 +5,7 @@ public import Foundation
 ///
 /// It is `$DRILL_RUNS`, or `/var/tmp/drills-UID`. The default is not in `/tmp`, since sandboxes write whole disks, and
 /// `/tmp` is in memory on many hosts. Runs of several processes share the folder.
-public struct RunFolders: Sendable {
+@_documentation(visibility: internal) public struct RunFolders: Sendable {
     /// Its absolute path.
     public let root: String
 

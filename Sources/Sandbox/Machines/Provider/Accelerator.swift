@@ -1,5 +1,5 @@
 /// What runs the guests' instructions.
-public enum Accelerator: String, Sendable, Codable {
+@_documentation(visibility: internal) public enum Accelerator: String, Sendable, Codable {
     /// Linux's KVM.
     case kvm
     /// QEMU's own translation of every instruction (TCG).
@@ -7,7 +7,7 @@ public enum Accelerator: String, Sendable, Codable {
 }
 
 /// Which accelerator was chosen for this host, and what was seen.
-public struct AcceleratorChoice: Sendable, Codable {
+@_documentation(visibility: internal) public struct AcceleratorChoice: Sendable, Codable {
     /// The accelerator that the machines run on.
     public let accelerator: Accelerator
     /// The accelerators that were tried with a guest kernel, or were found to be missing.

@@ -4,7 +4,7 @@ import Boundary
 ///
 /// The description says what was tried, on which machine, for how long, what was last seen and what to do next. It
 /// contains neither a command's input nor an answer's contents, because both may hold secrets.
-public struct ControlError: Error, CustomStringConvertible {
+@_documentation(visibility: internal) public struct ControlError: Error, CustomStringConvertible {
     /// The kinds of failure a caller can tell apart.
     public enum Kind: Sendable, Hashable {
         /// Nobody accepted the connection before the deadline.

@@ -2,7 +2,7 @@ package import Basics
 import Foundation
 
 /// A machine or a sandbox that could not be made, started, frozen or reached.
-public struct MachineError: Error, CustomStringConvertible {
+@_documentation(visibility: internal) public struct MachineError: Error, CustomStringConvertible {
     /// What failed and where.
     public let what: String
     /// What was last seen of it.

@@ -1,5 +1,5 @@
 /// How much of a running sandbox a provider can freeze and bring back.
-public enum CheckpointStrength: String, Sendable, Codable {
+@_documentation(visibility: internal) public enum CheckpointStrength: String, Sendable, Codable {
     /// Disks alone: a restore is a cold boot, after which the profile awakens its services.
     case disks
     /// Disks and memory: a restore continues from the moment of the checkpoint.
@@ -7,7 +7,7 @@ public enum CheckpointStrength: String, Sendable, Codable {
 }
 
 /// Something that a real machine has, and that not every provider's machines have.
-public enum Capability: String, CaseIterable, Sendable {
+@_documentation(visibility: internal) public enum Capability: String, CaseIterable, Sendable {
     /// A kernel of its own, which can mount block devices and load modules.
     case ownKernel = "own-kernel"
     /// A clock that can be set.
@@ -21,7 +21,7 @@ public enum Capability: String, CaseIterable, Sendable {
 /// One way to make machines, such as containers or QEMU.
 ///
 /// Hand it to a ``CheckpointBuilder``, which calls the methods that take a builder.
-public protocol Provider: Sendable {
+@_documentation(visibility: internal) public protocol Provider: Sendable {
     /// The provider's name, as manifests give it and verdicts record it.
     var name: String { get }
     /// What its machines can do beyond running programs.
@@ -46,7 +46,7 @@ public protocol Provider: Sendable {
 }
 
 /// One thing that a provider needs from the host, and what was seen of it.
-public struct HostFinding: Sendable {
+@_documentation(visibility: internal) public struct HostFinding: Sendable {
     /// What is needed, in a few words.
     public let name: String
     /// What was seen.

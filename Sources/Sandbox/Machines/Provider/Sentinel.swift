@@ -3,7 +3,7 @@
 /// A program has flushed the first mark; the second is only in the disk's volatile cache. After a power cut the first
 /// must be on the disk, as POSIX `fsync` promises, and the second must not (SNIA, "Solid State Storage Performance
 /// Test", calls such a cache volatile).
-public enum Sentinel {
+@_documentation(visibility: internal) public enum Sentinel {
     /// The byte that fills the flushed mark, and the one that fills the unflushed mark.
     package static let flushedByte: UInt8 = 0xA1
     package static let unflushedByte: UInt8 = 0xB2

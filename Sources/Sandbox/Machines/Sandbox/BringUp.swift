@@ -2,7 +2,7 @@ import Boundary
 import Synchronization
 
 /// Reports the progress of a bring-up: each step, how long it takes, and how long it took last time.
-public final class BringUp: Sendable {
+@_documentation(visibility: internal) public final class BringUp: Sendable {
     private let say: @Sendable (String) -> Void
     package let timings: Timings
     package let log: @Sendable (String) -> Void

@@ -2,7 +2,7 @@ import Boundary
 import Synchronization
 
 /// The sandboxes whose namespaces this process has open, so that all can be ended at once.
-public enum OpenSandboxes {
+@_documentation(visibility: internal) public enum OpenSandboxes {
     private static let open = Mutex<[String: @Sendable () async -> Void]>([:])
     private static let opening = Mutex<Set<String>>([])
     private static let closing = Mutex(false)

@@ -3,7 +3,7 @@ import Synchronization
 /// Measures how long each stage of a bring-up takes.
 ///
 /// Each stage is timed where it runs. The times are kept only for a caller of ``collecting(_:)``.
-public final class Stages: Sendable {
+@_documentation(visibility: internal) public final class Stages: Sendable {
     /// The stages of a bring-up, in their order.
     public enum Stage: String, Sendable, CaseIterable {
         /// Waiting for a slot of the host and taking the sandbox's folder.

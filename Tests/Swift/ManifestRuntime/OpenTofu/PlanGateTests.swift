@@ -1,3 +1,4 @@
+import DNSRules
 import DrillManifest
 import Foundation
 import StrictYAML

@@ -2,7 +2,7 @@ import Testing
 
 @testable import DrillEngine
 
-struct HopeWatchTests {
+struct BrokenServiceWatchTests {
     private func service(_ name: String, up: Double? = nil, died: Int = 0, restarts: Bool = true) -> Service {
         Service(
             name: name, workload: name, uptime: up, isRestarting: up == nil && restarts,
@@ -10,7 +10,7 @@ struct HopeWatchTests {
     }
 
     private func broken(_ earlier: [Service], _ now: [Service], needed: Set<String> = []) -> [String] {
-        HopeWatch.broken(among: now, after: earlier, calmSeconds: 30, needed: needed).map(\.name)
+        BrokenServiceWatch.broken(among: now, after: earlier, calmSeconds: 30, needed: needed).map(\.name)
     }
 
     @Test func `a crash loop is certain only once nothing else is starting`() {

@@ -5,7 +5,7 @@ import Machines
 ///
 /// An app may crash only because its database is still starting. So a crash counts only if all other services have been
 /// running for some time.
-package struct HopeWatch: Sendable {
+package struct BrokenServiceWatch: Sendable {
     private static let deathsOfALoop = 3
 
     private let system: any SurveyedSystem

@@ -5,7 +5,7 @@ import Runbooks
 /// A drill or a check that a change requires, with the state of each of its cases.
 ///
 /// Examples of checks are `Apply`, which applies the change, and `Parity`, which compares the lab with production.
-struct RequiredDrill: Sendable {
+struct RequiredRun: Sendable {
     struct Case: Sendable {
         let name: String
         /// The reasons why no verdict counts; empty if a verdict counts.
