@@ -1,5 +1,6 @@
 import Foundation
 import Machines
+import Synchronization
 
 /// The agent inside one guest, reached over its virtio-serial port, which needs no network and no keys.
 ///
@@ -8,6 +9,7 @@ final class GuestAgent: Sendable {
     /// The machine's name: `pi1`.
     let machine: String
     let connection: ControlConnection
+    private let isStartingCommand = Atomic(false)
 
     private init(machine: String, connection: ControlConnection) {
         self.machine = machine
@@ -61,6 +63,21 @@ final class GuestAgent: Sendable {
     ) async throws -> JSON {
         try await connection.request(
             command, arguments, operation: operation ?? command, deadline: deadline)
+    }
+
+    /// Sends a `guest-exec` after the one before it has been answered, or after five seconds.
+    ///
+    /// If several long requests arrive at once, the agent may never answer one of them.
+    func start(_ arguments: JSON, operation: String, deadline: Duration) async throws -> JSON {
+        let began = ContinuousClock.now
+        var hasTurn = !isStartingCommand.exchange(true, ordering: .acquiring)
+        while !hasTurn, .now - began < min(.seconds(5), deadline / 2) {
+            try await Task.sleep(for: .milliseconds(5))
+            hasTurn = !isStartingCommand.exchange(true, ordering: .acquiring)
+        }
+        defer { if hasTurn { isStartingCommand.store(false, ordering: .releasing) } }
+        return try await execute(
+            "guest-exec", arguments, operation: operation, deadline: deadline - (.now - began))
     }
 
     /// Closes the connection; the guest keeps running, and all pending waits fail.

@@ -30,8 +30,7 @@ extension GuestAgent {
             "capture-output": true,
         ]
         if let input { arguments["input-data"] = .string(Data(input.utf8).base64EncodedString()) }
-        let answer = try await execute(
-            "guest-exec", .object(arguments), operation: operation, deadline: deadline)
+        let answer = try await start(.object(arguments), operation: operation, deadline: deadline)
         let pid = answer["pid"]
         do {
             var pause = Duration.milliseconds(20)

@@ -61,6 +61,26 @@ import Testing
         #expect(error?.guestDidNotComeUp == true, "or a runbook that leaves a machine dark is not to blame")
     }
 
+    @Test func `a command is not sent before the one before it is answered`() async throws {
+        let received = Mutex<[ContinuousClock.Instant]>([])
+        let server = try await FakeServer(at: socket) { request in
+            let isFirst = received.withLock {
+                $0.append(.now)
+                return $0.count == 1
+            }
+            return isFirst
+                ? [] : [FakeServer.line(#"{"return": {}, "id": "\#(request["id"].string ?? "")"}"#)]
+        }
+        defer { withExtendedLifetime(server) {} }
+        let agent = try await connect()
+        let began = ContinuousClock.now
+        async let first = try? agent.start([:], operation: "first", deadline: .seconds(1))
+        while received.withLock({ $0.isEmpty }) { try await Task.sleep(for: .milliseconds(5)) }
+        _ = try await agent.start([:], operation: "second", deadline: .seconds(60))
+        #expect(await first == nil)
+        #expect(received.withLock { $0[1] } - began >= .seconds(1))
+    }
+
     @Test func aCommandThatNeverEndsIsKilledInTheGuest() async throws {
         let killed = Mutex(false)
         let server = try await FakeServer(at: socket) { request in
