@@ -1,4 +1,4 @@
-# How this profile represents each part of prod. It has never run, so no `observe` has ever printed its `version`.
+# How this profile represents each part of prod. Only the `observe` of the nodes has run.
 components:
   - component: nodes
     prod: three arm64 Raspberry Pis, each with a second disk

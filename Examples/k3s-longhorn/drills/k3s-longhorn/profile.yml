@@ -1,4 +1,4 @@
-# THIS PROFILE HAS NEVER RUN: it needs a host with the internet. README.md says which parts of it have.
+# This profile has not run with k3s or the Secrets Operator. README.md says what has run.
 # k3s on three VMs, Longhorn on their second disks, Vault on a Longhorn volume, and the Vault Secrets Operator.
 schema: 4
 provider: qemu

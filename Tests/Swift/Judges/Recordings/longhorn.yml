@@ -19,3 +19,8 @@ longhorn-two-replicas:
 longhorn-job-in-no-group:
   {result: failed,
    says: ["kubernetes: claim tools/data-vault-0: no longer saved, since longhorn-system/nightly-backup leaves no copy"]}
+longhorn-harmless-setting: {result: passed}
+
+# On one VM, with a mounted volume.
+longhorn-mounted-vault-seal: {drill: VaultSeal, result: passed}
+longhorn-mounted-replica-corruption: {drill: ReplicaCorruption, result: passed}

@@ -1,5 +1,5 @@
 ---
-# These plays have never run together. README.md says which parts have.
+# README.md says which of these plays have run, and with which stand-ins.
 - name: Disks and iSCSI
   ansible.builtin.import_playbook: nodes.yml
 - name: Kubernetes
