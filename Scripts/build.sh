@@ -77,7 +77,8 @@ if [ "${1-}" = --chosen-profile ] && [ -f "$profile/profile.yml" ] && [ -n "$is_
     await
     echo 'build: stage 3 of 4: build the lab, and compile drillctl meanwhile' >&2
     beside .build/debug/prebuild
-    build '' --build-tests
+    # `--build-tests` would also compile the plugins of ArgumentParser, and that library a second time for them.
+    for product in drillctl ledger-client drill-gate recovery-drillsPackageTests; do build '' --product "$product"; done
     await
     echo "build: stage 4 of 4: $last" >&2
 else
