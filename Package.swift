@@ -43,7 +43,7 @@ let argumentParser = Target.Dependency.product(name: "ArgumentParser", package: 
 let selfContained = SwiftSetting.unsafeFlags(["-static-stdlib"], .when(platforms: [.linux]))
 let selfContainedLink = LinkerSetting.unsafeFlags(["-static-stdlib"], .when(platforms: [.linux]))
 
-/// A library target in its layer, with exactly the modules that it imports. `make lint` checks both.
+/// A library target in its layer, with exactly the modules that it imports; `make lint` checks both.
 ///
 /// Its files are embedded in the program itself, which is copied about without a folder of resources beside it. Embed only
 /// small files in this way, because each kilobyte costs the compiler a quarter of a second.
@@ -220,9 +220,9 @@ let package = Package(
         module(
             "ProjectSetup", in: "Features",
             [
-                "Basics", "Boundary", "DrillEngine", "DrillKit", "DrillManifest", "DrillTesting",
-                "EmbeddedPython", "Evidence", "JobWatching", "LabComponents", "LabInfrastructure", "Ledger",
-                "Machines", "ManifestRuntime", "Runbooks", "StrictYAML", "Surveys",
+                "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
+                "JobWatching", "LabComponents", "LabInfrastructure", "Ledger", "Machines", "ManifestRuntime",
+                "Runbooks", "StrictYAML", "Surveys",
             ]),
         module(
             "Watch", in: "Features",

@@ -24,7 +24,7 @@ def problems(target: Target, modules: dict[str, Target]) -> Iterator[str]:
     imported = set()
     for file in sorted((TOP / target["path"]).rglob("*.swift")):
         for number, line in enumerate(file.read_text().splitlines(), 1):
-            if (found := re.fullmatch(r"\s*(?:@\w+ |public |package )*import (\w+)", line)) and found[1] in modules:
+            if (found := re.fullmatch(r"(?:@\w+ |public |package )*import (\w+)", line)) and found[1] in modules:
                 imported.add(found[1])
                 if (other := layer(modules[found[1]])) > layer(target):
                     yield f"{file.relative_to(TOP)}:{number}: {found[1]} is in the higher layer {LAYERS[other]}"

@@ -33,7 +33,11 @@ def test_a_wide_change_stays_within_the_budget_and_tests_take_turns():
 
 def test_a_change_of_the_readers_or_the_gate_requires_all_their_tests():
     readers = [Group(f"Tests/Python/readers/test_{name}.py", 6) for name in ("files", "postgres", "vault")]
-    gate = Group("Tests/Labs/slow-suites/test_slow_suites.py", 3, ["Tests/Labs/slow-suites/test_slow_suites.py::test_the_group[gate]"])
+    gate = Group(
+        "Tests/Labs/slow-suites/test_slow_suites.py",
+        3,
+        ["Tests/Labs/slow-suites/test_slow_suites.py::test_the_group[gate]"],
+    )
     groups = [*readers, gate, *OTHERS]
     assert slices.required(groups, {"Sources/Python/survey/rows.py"}) == readers
     assert slices.required(groups, {"Sources/Programs/drill-gate/main.swift"}) == [gate]

@@ -42,7 +42,9 @@ extension DrillCase {
         return cases
     }
 
-    /// The same for a suite in `Longhorn`. These suites get all cases of that example, and none of another profile.
+    /// The same for a suite in `Longhorn`.
+    ///
+    /// These suites get all cases of that example, and none of another profile.
     package static func ofLonghorn(_ drill: String) throws -> [DrillCase] {
         guard ChosenProfile.current.isLonghorn else {
             try ChosenProfile.current.refuseIfAskedFor(

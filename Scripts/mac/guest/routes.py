@@ -18,7 +18,7 @@ Network = IPv4Network | IPv6Network
 
 # Marks the routes that are made here, so that those of a network that is no longer listed can be removed.
 PROTOCOL = "177"
-# Profile `lab` has these built in (Sources/Sandbox/Boundary/Prod/ProdAddresses.swift); its list names only further ones.
+# Profile `lab` has these built in (ProdAddresses.swift); its list names only further ones.
 LAB_NODES = ["192.168.1.201", "192.168.1.202", "192.168.1.203"]
 
 

@@ -4,7 +4,9 @@ import Evidence
 import ManifestRuntime
 
 extension DrillFixture {
-    /// Runs a fidelity gate. If it follows a section that changes the lab, that is also judged as a change.
+    /// Runs a fidelity gate.
+    ///
+    /// If it follows a section that changes the lab, that is also judged as a change.
     package func check(_ gate: FidelityGate, in run: CurrentRun = .on(.verdicts)) async throws -> Ending {
         guard let section = gate.changingSection, let profile = environment.manifestProfile else {
             return try await self.run(gate, in: run)

@@ -7,7 +7,9 @@ import Foundation
 extension Checkout {
     package static let longhornProfile = "k3s-longhorn"
 
-    /// The project that has this profile: this one, or the example. Evidence goes to this project in both cases.
+    /// The project that has this profile: this one, or the example.
+    ///
+    /// Evidence goes to this project in both cases.
     package func project(ofProfile name: String) -> Checkout {
         guard kind == .sources, name == Self.longhornProfile, !profileNames.contains(name) else {
             return self

@@ -40,7 +40,9 @@ def begin_image(isolation, address, suite="bookworm"):
     (folder / "bin/mmdebstrap").chmod(0o755)
     isolation.variables |= {"PATH": f"{folder}/bin:/usr/bin", "APT_CONFIG": f"{folder}/apt.conf"}
     isolation.run("apt-get update --error-on=any")
-    return isolation.call(f"bash '{REPOSITORY}/Sources/Sandbox/ContainerProvider/Scripts/image.sh' tree {suite} deploy").stderr
+    return isolation.call(
+        f"bash '{REPOSITORY}/Sources/Sandbox/ContainerProvider/Scripts/image.sh' tree {suite} deploy"
+    ).stderr
 
 
 def test_a_list_of_mirrors_becomes_its_first_url(isolation, tmp_path, mirror):

@@ -1,4 +1,4 @@
-"""Asks real servers as a client does. Tests/Swift/Judges/Recordings/questions.yml has the questions that need a whole lab."""
+"""Asks real servers as a client does. The recordings in questions.yml have the questions that need a whole lab."""
 
 import pytest
 

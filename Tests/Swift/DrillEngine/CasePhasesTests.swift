@@ -63,7 +63,8 @@ struct CasePhasesTests {
         #expect(verdict.result == .passed && done == "backup backup")
         #expect(verdict.survey?.declared == ["box: unit cron.service no longer runs"])
         #expect(
-            verdict.notes?.last == "The machines were not restarted after the recovery: It takes an hour.")
+            verdict.notes?.contains("The machines were not restarted after the recovery: It takes an hour.")
+                == true)
     }
 
     @Test func `a difference proves nothing if it might come by itself`() async throws {

@@ -1,6 +1,6 @@
-import ManifestRuntime
 import DrillManifest
 import Machines
+import ManifestRuntime
 import ProjectSetup
 import Testing
 

@@ -3,6 +3,7 @@ import DrillEngine
 import DrillManifest
 import Evidence
 import Foundation
+import ManifestRuntime
 import ProjectSetup
 import Testing
 
@@ -49,7 +50,8 @@ struct LabRevisionsTests {
         for here in [project, pages] {
             let found = try change(in: here)
             #expect(found.files == ["site.yml", page])
-            #expect(found.page == "old" && found.play == UsersRepository.lab["site.yml"])
+            #expect(found.page == "old")
+            #expect(found.play == UsersRepository.lab["site.yml"])
         }
         let clones = try checkout.digests(of: project.profile()).clones
         #expect(clones?.values.first == ProfileFiles.Clone.edited, "so the gate accepts no such verdict")

@@ -1,9 +1,9 @@
-import ManifestRuntime
 import DrillEngine
 import DrillManifest
 import Foundation
 import Gate
 import Machines
+import ManifestRuntime
 import ProjectSetup
 import Runbooks
 import StrictYAML

@@ -1,7 +1,7 @@
-import LabInfrastructure
-import ManifestRuntime
 import DrillManifest
 import Foundation
+import LabInfrastructure
+import ManifestRuntime
 import Runbooks
 import Testing
 

@@ -1,6 +1,6 @@
-import ManifestRuntime
 import DrillManifest
 import Foundation
+import ManifestRuntime
 import Runbooks
 import Testing
 

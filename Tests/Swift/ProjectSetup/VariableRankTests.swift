@@ -1,7 +1,7 @@
-import ManifestRuntime
 import DrillManifest
 import Foundation
 import LabInfrastructure
+import ManifestRuntime
 import ProjectSetup
 import Testing
 

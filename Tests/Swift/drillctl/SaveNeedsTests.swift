@@ -1,9 +1,9 @@
-import Watch
 import DrillKit
 import Foundation
 import ManifestRuntime
 import Runbooks
 import Testing
+import Watch
 
 @testable import Watch
 

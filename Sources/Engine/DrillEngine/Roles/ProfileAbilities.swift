@@ -2,7 +2,9 @@ package import DrillManifest
 package import Machines
 package import Runbooks
 
-/// What a profile can do beyond ``Profile``, whose requirements are released. The defaults are those of a user's own type.
+/// What a profile can do beyond ``Profile``, whose requirements are released.
+///
+/// The defaults are those of a user's own type.
 package struct ProfileAbilities: Sendable {
     /// The `schema` of its manifest; nil if it has none, and so no surveys and no quiet runs.
     package var schema: ProfileManifest.Version?
@@ -12,7 +14,9 @@ package struct ProfileAbilities: Sendable {
     package var standIns: [ParityManifest.Component] = []
     /// Returns the lab's hosts, variables and programs for the check of a runbook, and builds nothing.
     package var checked: @Sendable (Cache?) -> CheckedProfile = { _ in CheckedProfile() }
-    /// Adds all inputs of a quiet run besides the checkpoint. The case is the one whose backup that run takes.
+    /// Adds all inputs of a quiet run besides the checkpoint.
+    ///
+    /// The case is the one whose backup that run takes.
     package var addSurveyInputs: @Sendable (inout CacheKey, DrillCase?) throws -> Void = { _, _ in }
 
     package init() {}

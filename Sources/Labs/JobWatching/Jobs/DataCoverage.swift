@@ -26,7 +26,8 @@ package struct DataCoverage {
 
     /// The jobs that have made a copy of a part, and whether they have copied all of it.
     package func savers(of part: LabData.Part) -> (jobs: [Int], isWhole: Bool) {
-        let (ofFiles, ofVolumes) = (readers(of: part), volumeSavers(of: part))
+        let ofFiles = readers(of: part)
+        let ofVolumes = volumeSavers(of: part)
         return ofVolumes.isEmpty ? ofFiles : (Set(ofFiles.jobs + ofVolumes).sorted(), true)
     }
 
