@@ -34,6 +34,14 @@ compare() {
         diagnose-api-breaking-changes --baseline-dir .build/api/baselines "$@"
 }
 
+# The comparison takes it for a break if generated documentation hides a declaration, although programs can still use it.
+hidden='is now with @_documentation'
+has_only_hidden_types() {
+    local others
+    others=$(grep -E 'API breakage|error:' <<<"$1" | grep -vF "$hidden" || true)
+    [[ $1 == *"$hidden"* && -z $others ]]
+}
+
 status=0
 for release in "$@"; do
     echo "api-check: comparing with $release" >&2
@@ -47,6 +55,7 @@ for release in "$@"; do
         jq 'del(.. | select(.isInternal? == true))' "$file" >"$file.new"
         mv "$file.new" "$file"
     done
-    compare "${arguments[@]}" --breakage-allowlist-path "Scripts/dev/api-allowed/$release.txt" || status=1
+    said=$(compare "${arguments[@]}" --breakage-allowlist-path "Scripts/dev/api-allowed/$release.txt" 2>&1) ||
+        has_only_hidden_types "$said" || { grep -vF "$hidden" <<<"$said" >&2; status=1; }
 done
 exit $status

@@ -129,6 +129,7 @@ def test_a_dump_gives_back_the_folders_under_a_new_name(cluster: Cluster) -> Non
     cluster.follow(LOST, DUMP)
 
     *replicas, volume = cluster.objects("Replica", "Volume")
+    replicas.sort(key=lambda replica: replica["spec"]["nodeID"])
     assert [(folder_of(replica) / HEAD).stat().st_ino for replica in replicas] == heads
     assert not any(folder.exists() for folder in cluster.folders.values())
     assert [replica["spec"]["failedAt"] == "" for replica in replicas] == [False, True, False]
