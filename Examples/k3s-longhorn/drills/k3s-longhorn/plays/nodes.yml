@@ -12,11 +12,12 @@
       ansible.builtin.shell: blkid --probe {{ longhorn_device | quote }} || mkfs.ext4 {{ longhorn_device | quote }}
       register: formatted
       changed_when: "'Creating filesystem' in formatted.stdout"
+    # Longhorn acknowledges a write without flushing it. Without `sync`, a power cut of all nodes can corrupt a volume.
     - name: Mount it at boot
       ansible.builtin.lineinfile:
         path: /etc/fstab
         regexp: " /mnt/longhorn "
-        line: "{{ longhorn_device }} /mnt/longhorn ext4 defaults 0 0"
+        line: "{{ longhorn_device }} /mnt/longhorn ext4 defaults,sync 0 0"
     - name: Load the iSCSI module at boot
       ansible.builtin.copy:
         content: "iscsi_tcp\n"
