@@ -24,3 +24,4 @@ longhorn-harmless-setting: {result: passed}
 # On one VM, with a mounted volume.
 longhorn-mounted-vault-seal: {drill: VaultSeal, result: passed}
 longhorn-mounted-replica-corruption: {drill: ReplicaCorruption, result: passed}
+longhorn-mounted-dump-restore: {drill: DumpRestore, result: passed}
