@@ -362,7 +362,7 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
 #if os(macOS)
     // A user's own package has this one as a dependency, and its tests may use all of the Linux modules.
     if Context.packageDirectory.split(separator: "/").suffix(3).starts(with: [".build", "checkouts"]) {
-        fatalError("On a Mac, run your drills with `drillctl run`, which uses a Linux VM (docs/mac.md).")
+        fatalError("On a Mac, run your drills with `drillctl run`, which uses a Linux VM (docs/reference/mac.md).")
     }
     // A lab needs Linux. So the same suites are built with two small modules that have them run in the VM.
     if ["", "0", "1"].contains(Context.environment["DRILLS_ONLY"] ?? "") {

@@ -1,9 +1,9 @@
-# What the gate takes. Read from the base; a change of it is a person's to decide (docs/gate.md).
+# What the gate takes. Read from the base; a change of it is a person's to decide (docs/guides/07-gate.md).
 
 # A verdict older than this does not count: two first Sundays are up to 35 days apart, and a game day may be a few days late.
 maxAgeDays: 40
 
-# What must have passed beside the drills, for a change of a profile's own files (docs/gate-reference.md). DNS is only ever planned.
+# What must have passed beside the drills, for a change of a profile's own files (docs/reference/gate.md). DNS is only ever planned.
 checks:
   cluster:
     ansible: [Apply, Parity, Idempotence]

@@ -4,7 +4,7 @@
 #   wholeFile any line of the file may match `content`, changed or not
 #   classes   ansible, vault, postgres, gitops, dns, storage, kubernetes, pki, recovery
 #   decided   a person approves such a change, whatever the drills show. A profile's manifest, its human.yml and the scripts of
-#             its probes and faults need that without a rule (docs/gate-reference.md)
+#             its probes and faults need that without a rule (docs/reference/gate.md)
 #   harmless  no drill could show anything about it
 rules:
   # What the gate decides by, and what it is.

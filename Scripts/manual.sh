@@ -27,4 +27,4 @@ echo .SH COMMANDS
         echo ".SS drillctl ${command[*]}"
         help "${command[@]}"
     done
-printf '%s\n' '.SH SEE ALSO' 'The pages in share/recovery\-drills/docs below the prefix, first tutorial.md.'
+printf '%s\n' '.SH SEE ALSO' 'The pages in share/recovery\-drills/docs below the prefix, first README.md.'

@@ -59,7 +59,7 @@ fi
 
 if [ "$(uname -s)" = Darwin ]; then
     say "macOS: the package should build here, and the tests that do not need Linux should run."
-    say "macOS: the lab needs Linux namespaces. Run it inside one Linux VM (docs/mac.md); drills fail here."
+    say "macOS: the lab needs Linux namespaces. Run it inside one Linux VM (docs/reference/mac.md); drills fail here."
     for library in libcurl libcmark-gfm libpq libcrypto; do
         pkg-config --exists "$library" 2>/dev/null ||
             die "$library is missing: brew install pkg-config curl cmark-gfm libpq openssl, and name curl's and libpq's pkgconfig folders in PKG_CONFIG_PATH"

@@ -1,6 +1,6 @@
 # What RECOVERY.md cannot say. With it, that text passes VaultSeal on the profile `cluster` unedited:
 #   CLUSTER_RECOVERY=Examples/wild-runbook/runbook.yml drillctl run VaultSeal --profile cluster
-# docs/runbooks.md explains the keys.
+# docs/reference/runbooks.md explains the keys.
 runbook:
   path: RECOVERY.md
   reading: wide

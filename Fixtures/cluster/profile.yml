@@ -1,5 +1,5 @@
 # A lab of prod's shape: Kubernetes on three machines, Vault in a pod, PostgreSQL and Gitea under Docker Compose, Argo CD.
-# docs/profiles.md explains the keys, and parity.yml what differs from prod.
+# docs/reference/profiles.md explains the keys, and parity.yml what differs from prod.
 schema: 4
 provider: containers
 

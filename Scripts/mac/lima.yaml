@@ -12,7 +12,7 @@ plain: true
 ssh:
   forwardAgent: false
   loadDotSSHPubKeys: false
-  # No namespace isolates vsock (docs/isolation-boundary.md).
+  # No namespace isolates vsock (docs/reference/isolation.md).
   overVsock: false
 # The Mac's resolver knows production's names, by its hosts file or a VPN.
 hostResolver:

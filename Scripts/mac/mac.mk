@@ -6,7 +6,7 @@ goals := $(filter-out help,$(MAKECMDGOALS))
 
 help:
 	@$(MAKE) --no-print-directory help host_system=Linux
-	@printf '\n  On this Mac they run in a Linux VM, and `make install` links drillctl into PREFIX/bin: docs/mac.md\n'
+	@printf '\n  On this Mac they run in a Linux VM, and `make install` links drillctl into PREFIX/bin: docs/reference/mac.md\n'
 
 $(goals): in-vm
 	@:

@@ -38,7 +38,7 @@ jobs:
             tee merge.txt || { cp merge.txt gate.txt; exit 1; }
       - name: Build the base's gate
         run: swift build --build-system native --package-path base --configuration release --product drill-gate
-      # The evidence comes from the operator's machine, its head from somewhere else: docs/evidence.md.
+      # The evidence comes from the operator's machine, its head from somewhere else: docs/reference/evidence.md.
       - name: Fetch the evidence
         run: |
           # In a folder of its own, so that nothing in it can take the place of the gate or of its keys.

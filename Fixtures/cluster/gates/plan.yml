@@ -1,4 +1,4 @@
-# The gate Plan (docs/plan.md). A person decides on every change of this file and of plan-dns.tfstate.
+# The gate Plan (docs/reference/plan.md). A person decides on every change of this file and of plan-dns.tfstate.
 roots:
   - path: iac
     state: /safe/tofu-state.json

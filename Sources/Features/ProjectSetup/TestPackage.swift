@@ -3,7 +3,7 @@ package import DrillManifest
 import Foundation
 import Runbooks
 
-/// The Swift package in a project's `drills/`, with one parameterized test for each drill (docs/swift-test.md).
+/// The Swift package in a project's `drills/`, with one parameterized test for each drill (docs/reference/running.md).
 package struct TestPackage {
     private let project: Checkout
     private static let manifest = "drills/Package.swift"

@@ -1,7 +1,7 @@
 import StrictYAML
 
 extension ProfileManifest {
-    /// An S3 bucket of production, which the sandbox imitates under the same URL (docs/buckets.md).
+    /// An S3 bucket of production, which the sandbox imitates under the same URL (docs/reference/downloads.md).
     package struct Bucket: Sendable, Hashable {
         /// `https` or `http`.
         package let scheme: String

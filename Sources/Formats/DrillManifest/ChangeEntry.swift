@@ -3,7 +3,7 @@ import Runbooks
 public import StrictYAML
 
 extension ProfileManifest {
-    /// How an edit of certain files of the profile is applied to production (docs/changes-reference.md).
+    /// How an edit of certain files of the profile is applied to production (docs/reference/changes.md).
     public struct ChangeEntry: Sendable {
         /// A harmless edit, which `drillctl bench` times.
         public struct Example: Sendable {

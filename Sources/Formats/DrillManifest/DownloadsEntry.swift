@@ -2,7 +2,7 @@ import Foundation
 public import StrictYAML
 
 extension ProfileManifest {
-    /// The hosts that the lab may download from during provisioning and during drills (docs/downloads.md).
+    /// The hosts that the lab may download from during provisioning and during drills (docs/reference/downloads.md).
     public struct DownloadsEntry: Sendable {
         /// One item of `hosts` or `mirrors`.
         public struct Source: Sendable {

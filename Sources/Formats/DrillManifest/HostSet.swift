@@ -1,4 +1,4 @@
-/// A name for all the hosts that serve one service's downloads (docs/downloads.md has the same table).
+/// A name for all the hosts that serve one service's downloads (docs/reference/downloads.md has the same table).
 package enum HostSet: String, CaseIterable, Sendable {
     case apt
     case github

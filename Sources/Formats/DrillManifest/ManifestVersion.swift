@@ -1,7 +1,7 @@
 package import Runbooks
 
 extension ProfileManifest {
-    /// A manifest's `schema`, and every way in which the schemas differ (docs/upgrade.md has the same table).
+    /// A manifest's `schema`, and every way in which the schemas differ (docs/reference/upgrade.md has the same table).
     ///
     /// A fix for a wrong verdict applies to all schemas. A rule that could also fail a case which rightly passed belongs to
     /// a newer schema. Under older schemas, a run only notes what that rule would say.

@@ -2,7 +2,7 @@ import Foundation
 public import Runbooks
 public import StrictYAML
 
-/// A profile's `profile.yml`, decoded strictly (docs/profiles.md).
+/// A profile's `profile.yml`, decoded strictly (docs/reference/profiles.md).
 ///
 /// Probes, actions and stores stay YAML nodes here: the components that they name decode their own keys.
 @_documentation(visibility: internal) public struct ProfileManifest: Sendable {

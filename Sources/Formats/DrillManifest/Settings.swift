@@ -1,6 +1,6 @@
 import Foundation
 
-/// What the operator has asked of this process; docs/commands.md explains each variable.
+/// What the operator has asked of this process; docs/reference/running.md explains each variable.
 ///
 /// A command starts from ``current`` and overrides it with its flags. An empty variable counts as not set.
 package struct Settings: Sendable {

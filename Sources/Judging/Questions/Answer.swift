@@ -1,4 +1,4 @@
-/// A lab's answer to one question (docs/still-works.md).
+/// A lab's answer to one question (docs/reference/changes.md).
 package struct Answer: Codable, Sendable, Equatable {
     /// What was asked, in the order in which differences are reported.
     package enum Kind: String, Codable, Sendable, CaseIterable {

@@ -1,4 +1,4 @@
-/// One reading of the services and the data of a running lab (docs/survey.md).
+/// One reading of the services and the data of a running lab (docs/reference/survey.md).
 ///
 /// It contains names, counts and checksums, and never a row's or a file's content.
 package struct LabSurvey: Codable, Sendable, Equatable {

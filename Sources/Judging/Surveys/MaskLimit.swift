@@ -1,4 +1,4 @@
-/// Limits how many rows or files a comparison may ignore as changing by themselves (docs/survey.md).
+/// Limits how many rows or files a comparison may ignore as changing by themselves (docs/reference/survey.md).
 package enum MaskLimit {
     /// Up to this many rows or files may always be ignored.
     ///

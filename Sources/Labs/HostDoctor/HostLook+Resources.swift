@@ -19,7 +19,7 @@ extension HostLook {
         guard free >= neededMemoryMB else {
             return .missing(
                 "memory", "\(free) MiB free, \(neededMemoryMB) needed",
-                remedy: "free some memory; on a Mac, raise DRILL_VM_MEMORY (docs/mac.md)")
+                remedy: "free some memory; on a Mac, raise DRILL_VM_MEMORY (docs/reference/mac.md)")
         }
         return .good("memory", "\(free) MiB free, \(neededMemoryMB) needed for each sandbox")
     }

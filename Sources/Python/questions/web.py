@@ -11,7 +11,7 @@ from urllib.parse import quote, urljoin, urlsplit
 
 from asking import TOO_LATE, Asking, Port, in_parallel, in_words
 
-# docs/still-works.md states these.
+# docs/reference/changes.md states these.
 MOST_PAGES, MOST_NEW_PAGES = 40, 10
 MOST_REDIRECTS, MOST_BYTES = 5, 1 << 19
 # A site that hangs must not cost the timeout of each of its pages.

@@ -7,7 +7,7 @@
 // keyrings, so these system calls are refused.
 //
 // No namespace isolates AF_VSOCK either, which leads to the hypervisor and to the host itself (vsock(7)). io_uring can
-// still make such a socket (docs/isolation-boundary.md).
+// still make such a socket (docs/reference/isolation.md).
 //
 // `drillctl shell` has the operator's own terminal. What is typed into that by ioctl(2) is run by the operator's shell, outside the
 // sandbox, as soon as this one has ended (ioctl_tty(2), TIOCSTI; ioctl_console(2), TIOCLINUX).

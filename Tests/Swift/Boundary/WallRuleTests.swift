@@ -14,7 +14,7 @@ import Testing
         ("cat: /root/.kube/config: No such file or directory", .root),
         ("sh: 1: cannot open /dev/tty: No such device or address", .terminal),
         (
-            "GET http://pi1/ refused; refused by the isolation's rule http-only (docs/isolation-boundary.md)",
+            "GET http://pi1/ refused; refused by the isolation's rule http-only (docs/reference/isolation.md)",
             .schemes
         ),
     ])

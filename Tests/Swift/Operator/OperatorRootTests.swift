@@ -61,7 +61,7 @@ import Testing
         #expect(outcome.message?.contains("Network is unreachable") == true, "\(outcome)")
         #expect(
             outcome.message?.hasSuffix(
-                "this is caused by the isolation's rule no-route (docs/isolation-boundary.md)")
+                "this is caused by the isolation's rule no-route (docs/reference/isolation.md)")
                 == true
         )
     }

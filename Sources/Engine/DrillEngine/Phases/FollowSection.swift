@@ -91,7 +91,7 @@ struct FollowSection: Phase {
         } else {
             record.section.silence =
                 "writes are lost, but no step of the section printed the time of the last surviving "
-                + "commit; see docs/runbooks.md"
+                + "commit; see docs/reference/runbooks.md"
         }
     }
 

@@ -14,7 +14,7 @@ protocol QuietRunSource: Sendable {
         async throws
 }
 
-/// Gets the quiet runs that one case asks for: from the cache, or else from a new sandbox (docs/survey.md).
+/// Gets the quiet runs that one case asks for: from the cache, or else from a new sandbox (docs/reference/survey.md).
 package struct QuietRuns: Sendable {
     /// How the sandbox of a quiet run gets room on the host, which can run only a few sandboxes at the same time.
     package enum Place {

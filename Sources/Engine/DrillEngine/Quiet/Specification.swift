@@ -6,7 +6,7 @@ package import Surveys
 
 /// The questions that are sent to a lab, and the answers that the lab gives without a change or a fault.
 ///
-/// A question is a request such as a client would send, for example for a web page (docs/still-works.md).
+/// A question is a request such as a client would send, for example for a web page (docs/reference/changes.md).
 package struct Specification: Codable, Sendable {
     let questions: Questionnaire
     package private(set) var answers: BaseAnswers

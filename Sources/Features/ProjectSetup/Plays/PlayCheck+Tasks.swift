@@ -36,7 +36,7 @@ extension PlayCheck {
         let machines = manifest.machines.flatMap { [$0.name] + $0.aliases + $0.replaces }
         notes += OutsideServer.all(in: playbooks, besides: machines).filter {
             !$0.host.hasPrefix(LabPlan.subnet)
-        }.map { "\($0.finding); give it a machine (docs/ansible.md)" }
+        }.map { "\($0.finding); give it a machine (docs/reference/ansible.md)" }
     }
 
     private static func kernelChoice(for task: PlayTask) -> String? {

@@ -2,7 +2,7 @@ import DrillManifest
 import Evidence
 import Foundation
 
-/// The git branch that carries signed evidence and approvals to CI (docs/evidence.md).
+/// The git branch that carries signed evidence and approvals to CI (docs/reference/evidence.md).
 ///
 /// Each commit contains the files of one evidence folder. The last line of the commit message is a seal
 /// (``EvidenceSeal``): a signature of the commit's files and parents. The gate reads every sealed commit in the history

@@ -14,7 +14,7 @@ package struct GateCommand: ParsableCommand {
             they require, and whether each case has a passed verdict that counts. A verdict counts if it is \
             recent, comes from a clean tree, and used the same runbook section, plays and harness. Its \
             isolation must be proven, and its lab must be able to represent the class and the fault. Rules, \
-            policy, map and keys are read from the base. docs/gate.md has the details.
+            policy, map and keys are read from the base. docs/guides/07-gate.md has the details.
 
             In CI (CI=true) only evidence that a trusted key signed counts, and it is read from the branch \
             drill-evidence if there is one.

@@ -14,7 +14,7 @@ extension Repository {
             }
         } catch {
             throw GateError(
-                "at \(commit.prefix(12)), \(error.description) (the gate cannot decide without this file: docs/gate.md)"
+                "at \(commit.prefix(12)), \(error.description) (the gate cannot decide without this file: docs/guides/07-gate.md)"
             )
         }
     }

@@ -170,7 +170,7 @@ extension PromotionGate {
                 guard pathsWithoutEffect.contains(touch.path) else { continue }
                 reasons.append(
                     "\(touch.path) did not take effect in the lab, and class \(touch.changeClass) has no drill in "
-                        + "\(GateConfiguration.mapFile); for DNS at a provider, require the gate Plan (docs/plan.md)"
+                        + "\(GateConfiguration.mapFile); for DNS at a provider, require the gate Plan (docs/reference/plan.md)"
                 )
             }
         }

@@ -207,7 +207,7 @@ extension ChangeSummary {
 extension EmptyTables {
     fileprivate var sentence: String {
         "These tables of `\(database)` are empty in the lab, so no loss in them can be seen: \(names.inWords). "
-            + "To try the change on production's data, add `--after DRILL` (docs/changes.md)."
+            + "To try the change on production's data, add `--after DRILL` (docs/guides/06-changes.md)."
     }
 }
 

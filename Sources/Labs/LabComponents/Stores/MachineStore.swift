@@ -4,7 +4,7 @@ package import StrictYAML
 
 /// A store in a database or a folder of the lab, which needs no table, user or open port from the plays.
 ///
-/// Its scripts use the server's own client, as root on a machine or inside a pod (docs/stores.md).
+/// Its scripts use the server's own client, as root on a machine or inside a pod (docs/reference/profiles.md).
 package struct MachineStore: Sendable, Equatable {
     /// Where its data is.
     package enum Place: Sendable, Equatable {

@@ -4,7 +4,7 @@ import DrillManifest
 import Foundation
 import Machines
 
-/// The S3 server of one sandbox (docs/buckets.md).
+/// The S3 server of one sandbox (docs/reference/downloads.md).
 ///
 /// It runs beside the machines, so no fault of theirs reaches it.
 package struct BucketServer: Sendable {

@@ -4,7 +4,7 @@ package import DrillManifest
 package import Machines
 import StrictYAML
 
-/// A manifest's `downloads`: the one way out of a sandbox (docs/downloads.md).
+/// A manifest's `downloads`: the one way out of a sandbox (docs/reference/downloads.md).
 package struct Downloads {
     /// What the proxy lets through while the lab is provisioned; nil if the manifest allows no downloads.
     package let configuration: SquidConfiguration?

@@ -6,7 +6,7 @@ import LabTools
 package import Machines
 package import StrictYAML
 
-/// Deploys a project's working trees on the built-in base, and follows the rollout (docs/gitops.md).
+/// Deploys a project's working trees on the built-in base, and follows the rollout (docs/guides/03-charts.md).
 ///
 /// The work is done inside the sandbox, by the programs in `Sources/Python/gitops`.
 package struct GitOps: Sendable {

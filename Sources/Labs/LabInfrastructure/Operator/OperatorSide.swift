@@ -5,7 +5,7 @@ import Foundation
 package import Machines
 import StrictYAML
 
-/// The operator's side of a sandbox, where plays, probes, faults and the runbook run (docs/profiles.md).
+/// The operator's side of a sandbox, where plays, probes, faults and the runbook run (docs/reference/profiles.md).
 package struct OperatorSide: Sendable {
     let manifest: ProfileManifest
     /// The host's folder in which Ansible finds the guard.

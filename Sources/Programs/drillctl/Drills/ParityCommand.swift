@@ -14,7 +14,7 @@ struct ParityCommand: AsyncParsableCommand {
             Restores a sandbox, checks what runs on its machines, and records a verdict for the gate Parity. \
             It never connects to prod: you create the file of prod's facts yourself, with read-only \
             commands. Each fact must match the lab, unless parity.yml declares the difference. \
-            docs/fidelity-gates.md has the details.
+            docs/reference/fidelity-gates.md has the details.
 
             Exits 0 when everything matches parity.yml, 1 when it does not, 2 when nothing could be compared.
 

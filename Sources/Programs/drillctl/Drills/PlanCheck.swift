@@ -18,7 +18,7 @@ struct PlanCheck: ParsableCommand {
             It needs no sandbox; `drillctl run Plan` makes the plans in one.
 
             The rules come from the profile's gate Plan. If you give --protect or --zone-id, only those \
-            options apply, unless you also give --profile. docs/plan.md explains the rules.
+            options apply, unless you also give --profile. docs/reference/plan.md explains the rules.
 
             Exits 0 when nothing is refused, 1 when something is, 2 when the file is not a plan or there are \
             no rules.

@@ -9,7 +9,7 @@ struct Verify: ParsableCommand {
         discussion: """
             Checks the order, hashes and signatures of the chain, and the digests of the evidence files. It \
             also checks that each verdict matches its journals. A case that began and never ended is \
-            unproven. docs/evidence.md says what that proves.
+            unproven. docs/reference/evidence.md says what that proves.
 
             To detect any later change, give --head an earlier output of `drillctl head` that nobody could \
             modify. Without --head, it lists the kinds of tampering that it cannot detect. With --key, every \

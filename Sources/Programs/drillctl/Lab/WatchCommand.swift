@@ -14,9 +14,9 @@ struct WatchCommand: AsyncParsableCommand {
             such as a push or a `tofu apply`. For any other file that the plays read, the plays run again. \
             It then prints one line: healthy, or what broke, with its last log lines. A saved runbook is \
             checked, and its edited sections are drilled in a second sandbox. Nothing here counts for the \
-            gate. docs/watch.md has the details.
+            gate. docs/reference/watch.md has the details.
 
-            In a repository of Argo CD Applications, each save is pushed and synced: see docs/gitops.md.
+            In a repository of Argo CD Applications, each save is pushed and synced: see docs/guides/03-charts.md.
 
             `drillctl ssh`, `shell`, `forward`, `restore` and `down` work with this lab. Ctrl-C ends it.
 

@@ -16,7 +16,7 @@ struct RunbookCommand: ParsableCommand {
             discussion: """
                 Starts no machine and runs no step, so it is safe for any runbook, including prod's. It \
                 needs no checkout. For each section it prints the plan: each step with its line and where it \
-                will be typed, what will not be run, and the findings, each with its fix. docs/runbooks.md \
+                will be typed, what will not be run, and the findings, each with its fix. docs/reference/runbooks.md \
                 explains the settings that it asks for.
 
                 Without a file it checks the section of every drill; with a Markdown file, every section in \

@@ -35,14 +35,14 @@
 
     /// The end of an error that the rule caused: which rule it was, and where to read about it.
     public var explanation: String {
-        "refused by the isolation's rule \(rawValue) (docs/isolation-boundary.md)"
+        "refused by the isolation's rule \(rawValue) (docs/reference/isolation.md)"
     }
 }
 
 extension WallRule {
     /// The end of a message that quotes a program's own complaint, if the rule probably caused it.
     public var hint: String {
-        "this is caused by the isolation's rule \(rawValue) (docs/isolation-boundary.md)"
+        "this is caused by the isolation's rule \(rawValue) (docs/reference/isolation.md)"
     }
 
     /// The rule that probably made a program fail, judged by its output; nil if none fits.

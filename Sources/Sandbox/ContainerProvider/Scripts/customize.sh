@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs inside an image after packages were installed. It removes what must differ from machine to machine, and what
-# cannot work in a sandbox. docs/machines.md lists each difference from an ordinary server.
+# cannot work in a sandbox. docs/reference/machines.md lists each difference from an ordinary server.
 
 rm -f /etc/ssh/ssh_host_* /etc/hostname /etc/resolv.conf /etc/update-motd.d/* /var/lib/dbus/machine-id
 : >/etc/resolv.conf

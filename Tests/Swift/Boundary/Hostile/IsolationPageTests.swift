@@ -4,7 +4,7 @@ import Testing
 
 @testable import Runbooks
 
-/// docs/isolation-boundary.md, COUPLINGS.md and the tests agree, row by row and in both directions.
+/// docs/reference/isolation.md, COUPLINGS.md and the tests agree, row by row and in both directions.
 @Suite("The page on the wall") struct IsolationPageTests {
     static let checkout = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test func describesEveryRule() throws {
-        let named = try rows(["rule", "what it keeps", "where"], in: "docs/isolation-boundary.md").map {
+        let named = try rows(["rule", "what it keeps", "where"], in: "docs/reference/isolation.md").map {
             $0[0]
         }
         #expect(Set(named) == Set(WallRule.allCases.map(\.rawValue)))

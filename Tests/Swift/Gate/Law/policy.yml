@@ -1,4 +1,4 @@
-# What the gate takes. Read from the base; a change of it is a person's to decide (docs/gate.md).
+# What the gate takes. Read from the base; a change of it is a person's to decide (docs/guides/07-gate.md).
 
 # A verdict older than this does not count: the monthly game day, and a few days to be late.
 maxAgeDays: 35

@@ -9,7 +9,7 @@ The task itself checks what is known when the play begins: the inventory, the va
 then on, every task and lookup is checked as it is about to run, with its evaluated values. It connects to no host.
 
 This is one file because it also works by itself, copied to action_plugins/ beside a playbook. The manual is
-docs/guard.md in the repository of recovery-drills.
+docs/reference/isolation.md in the repository of recovery-drills.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-# The lab of docs/buckets.md; test_bucket.py has the results.
+# The lab of docs/reference/downloads.md; test_bucket.py has the results.
 schema: 4
 root: ../..
 production: {networks: [192.0.2.1]}
