@@ -68,7 +68,7 @@ def test_a_failure_explains_itself(project, cases):
     assert case["probeFailedSeconds"]["app"] >= 10
     project.drillctl("report", "--out", "../report.html")
     page = (project.folder / "../report.html").read_text()
-    assert "probe app failed for about" in page and "these are the notes:" in page and "Longest gap" in page
+    assert "probe app failed for about" in page and "these are the notes:" in page and "longest gap of" in page
 
 
 def test_a_loss_budget_that_production_cannot_keep_gets_a_warning(project):

@@ -29,6 +29,35 @@ import Testing
         #expect(abs((one.declaredSeconds ?? 0) - 210) < 0.01, "three and a half minutes of a person")
     }
 
+    @Test func `the table, the case and the picture leave out the same wait`() throws {
+        let confirmed = try #require(try fixture.evidence(of: fixture.passed).moment(.confirmed))
+        let failure = #""fields":{"probe":"pods","from":"\#(confirmed)","to":"\#(confirmed + 9)"}"#
+        try fixture.edit(fixture.passed.appending(path: "journal.jsonl")) { text in
+            let number = text.count { $0 == "\n" } + 1
+            text +=
+                #"{"at":30,"kind":"note","n":\#(number),"t":"2026-11-25T15:31:00.000Z","text":"",\#(failure)}"#
+            text += "\n"
+        }
+        try fixture.edit(fixture.passed.appending(path: "verdict.json")) {
+            $0.replace(
+                #/"recoverySeconds" : [\d.]+/#,
+                with: #""recoverySeconds": 5.1, "waitedSeconds": 2, "probeFailedSeconds": {"pods": 9}"#)
+        }
+        let html = try fixture.html()
+        for shown in [
+            "\"Longest outage\">pods 7.0 s<", ">pods 7.0 s</span>", "probe pods failed for about 7.0 s",
+            "\"Recovery\">5.1 s of", ">healthy after 5.1 s<", "class=\"uncounted\"",
+            "all failures of probe pods</th><td data-label=\"Took\">9.0 s<",
+        ] {
+            #expect(html.contains(shown), "\(shown)")
+        }
+    }
+
+    @Test(arguments: [(0.0, 3.0, 3.0), (3, 5, 1), (4.5, 5.5, 0), (2, 9, 5), (7, 9, 2)])
+    func `only the part of a failure within the wait is left out`(from: Double, to: Double, counted: Double) {
+        #expect(ProbeFailure(probe: "pods", from: from, to: to, seen: "").seconds(outside: 4...6) == counted)
+    }
+
     @Test func aFailedCaseStopsAtItsStep() throws {
         let one = try fixture.evidence(of: fixture.failed)
         let timeline = try #require(Timeline(of: one))

@@ -38,6 +38,10 @@ package final class Probing: Sendable {
         let clientProbes = record.change?.clientProbes ?? []
         record.change?.outages = Self.longestOutages(of: clientProbes, in: failures)
         record.draft.probeFailedSeconds = Self.totalSecondsByProbe(failures)
+        if let confirmed = record.confirmed, let waited = record.draft.waitedSeconds {
+            let wait = confirmed...confirmed + waited
+            record.draft.probeOutageSeconds = Self.totalSecondsByProbe(failures, without: wait)
+        }
     }
 
     private static func longestOutages(of probes: Set<String>, in failures: [ProbeFailure]) -> [String:
@@ -47,8 +51,10 @@ package final class Probing: Sendable {
         return Dictionary(longestFirst.map { ($0.probe, $0.from...$0.to) }) { longest, _ in longest }
     }
 
-    private static func totalSecondsByProbe(_ failures: [ProbeFailure]) -> [String: Double] {
-        let totals = Dictionary(failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +)
+    private static func totalSecondsByProbe(
+        _ failures: [ProbeFailure], without wait: ClosedRange<Double>? = nil
+    ) -> [String: Double] {
+        let totals = Dictionary(failures.map { ($0.probe, $0.seconds(outside: wait)) }, uniquingKeysWith: +)
         return totals.mapValues { seconds in (seconds * 10).rounded() / 10 }
     }
 }

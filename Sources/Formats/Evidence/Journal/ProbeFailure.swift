@@ -30,6 +30,12 @@ package struct ProbeFailure: Sendable, Equatable {
     /// How long it lasted.
     package var seconds: Double { to - from }
 
+    /// How long it lasted before and after a period.
+    package func seconds(outside period: ClosedRange<Double>?) -> Double {
+        guard let inside = period?.clamped(to: from...to) else { return seconds }
+        return seconds - (inside.upperBound - inside.lowerBound)
+    }
+
     /// The journal entry for this failure.
     package var entry: JournalEntry {
         .note(

@@ -100,6 +100,8 @@ package import Foundation
     public var longestGapSeconds: [String: Double]?
     /// For each probe that was seen to fail after the fault, for about how many seconds it did.
     public var probeFailedSeconds: [String: Double]?
+    /// The same without ``waitedSeconds``; absent if the drill did not wait.
+    package var probeOutageSeconds: [String: Double]?
     /// The stores that could not be read back while others could; ``ledger`` does not count their losses.
     public var unreadStores: [String]?
     /// The real backups that the section was given; absent if it was given none.
@@ -147,29 +149,6 @@ extension Verdict {
 
     /// Appends a sentence to ``notes``.
     package mutating func note(_ sentence: String) { notes = (notes ?? []) + [sentence] }
-
-    /// A store's outage minus the drill's own wait, which began `delay` seconds after the injection.
-    package func withoutWait(_ outage: Double?, confirmedAfter delay: Double) -> Double? {
-        outage.map { $0 - min(waitedSeconds ?? 0, max(0, $0 - delay)) }
-    }
-
-    /// The store or the probe that has failed for longest, with that time; nil if nothing was measured.
-    package var longestOutage: String? {
-        if let judged = change?.judgedOutageSeconds {
-            if judged.isEmpty, hasNoStore == true { return "not measured" }
-            let longest = judged.filter { $0.value > 0 }.sorted(by: <).max { $0.value < $1.value }
-            return longest.map { name, seconds in "\(name) \(seconds.asTime)" } ?? "none"
-        }
-        let ofProbes = (probeFailedSeconds ?? [:]).mapValues { withoutWait($0, confirmedAfter: 0) }
-        var ofStores = outageSeconds
-        // A change may break nothing until its last step, so it is judged by the longest gap between two writes.
-        for (store, gap) in longestGapSeconds ?? [:] where kind == .apply {
-            if let outage = outageSeconds[store] ?? nil, outage > 0 { ofStores[store] = gap }
-        }
-        let all = ofStores.sorted { $0.key < $1.key } + ofProbes.sorted { $0.key < $1.key }
-        return all.max { $0.value ?? .infinity < $1.value ?? .infinity }
-            .map { name, seconds in seconds == 0 ? "none" : "\(name) \(seconds?.asTime ?? "not back")" }
-    }
 
     /// Whether clients have written to the lab; of the fidelity gates, only one that changes the lab has them.
     package var hasClients: Bool { kind != .gate || (change != nil && ledger.lost != nil) }

@@ -36,7 +36,8 @@ enum NextSteps {
             + "without a key, run again with --decided \(digest)"
     }
 
-    private static let keyHint = ", with a key of \(GateConfiguration.keysFolder) (docs/reference/evidence.md)"
+    private static let keyHint =
+        ", with a key of \(GateConfiguration.keysFolder) (docs/reference/evidence.md)"
 
     private static func commands(for decision: Decision, under configuration: GateConfiguration, base: String)
         -> [String]

@@ -81,8 +81,11 @@ struct ChangeSummary {
             return Verdict.ChangeReport.Effect(isDeclared ? .declared : .lost, gap.what, gap.words)
         }
         let failedProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }
-        let ofProbes = failedProbes.map { probe, seconds in
-            Verdict.ChangeReport.Effect(.changed, "probe \(probe)", "failed for about \(seconds.asTime)")
+        let ofProbes = failedProbes.map { probe, total in
+            // A page or a port is judged by its longest outage, which the table shows too.
+            let seconds = record.change?.outages?[probe].map { $0.upperBound - $0.lowerBound } ?? total
+            return Verdict.ChangeReport.Effect(
+                .changed, "probe \(probe)", "failed for about \(seconds.asTime)")
         }
         let joined = Effect.joiningPrograms(harmless.joiningAccounts(others), besides: harmless.kept.data)
         let ofItems = (findings + HarmlessEffects.listing(joined)).map(grouped)

@@ -214,8 +214,7 @@ package struct LedgerCheck {
     private var noteOnUnnoticedFault: String? {
         let isUnnoticed = accounts.allSatisfy { $0.outage == 0 && $0.judgement.lost.isEmpty }
         guard !accounts.isEmpty, isUnnoticed else { return nil }
-        let failedProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }
-        let probes = failedProbes.map { probe, seconds in "\(probe) for about \(seconds.asTime)" }
+        let probes = (record.draft.probeFailedSeconds ?? [:]).keys.sorted()
         return "No store noticed the fault: every write was acknowledged."
             + (probes.isEmpty ? "" : " These probes failed: \(probes.joined(separator: ", ")).")
     }

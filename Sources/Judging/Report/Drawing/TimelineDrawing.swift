@@ -40,7 +40,7 @@ struct TimelineDrawing {
     func svg(title: String, description: String) -> String {
         SVG.drawing(
             prefix, title, description, width: scale.width, height: height,
-            ticks + phaseParts + stepParts + laneParts + probeParts + momentParts
+            ticks + phaseParts + outageParts + probeParts + waitParts + stepParts + writeParts + momentParts
         ).text
     }
 
@@ -53,14 +53,14 @@ struct TimelineDrawing {
             SVG.rectangle(
                 "phase \(name.replacing(" ", with: "-"))", x: scale.x(from), y: Self.phases + 3,
                 width: scale.x(to) - scale.x(from), height: 20,
-                words: "\(name): \((to - from).asTime)")
+                words: name)
         }
     }
 
     /// The phases of the case, which are the spans between its moments.
     var phaseSpans: [(name: String, from: Double, to: Double)] {
         let names = [
-            "steady": "fault struck", "fault": "fault struck", "confirmed": "recovery",
+            "steady": "fault struck", "fault": "fault struck", "confirmed": "runbook",
             "followed": "settling",
             "healthy again": "reading back",
         ]
@@ -88,7 +88,29 @@ struct TimelineDrawing {
         }
     }
 
-    private var laneParts: [SVG] {
+    private var outageParts: [SVG] {
+        timeline.lanes.enumerated().compactMap { index, lane in
+            guard let outage = lane.outage else { return nil }
+            let time = lane.judgedSeconds.map { " for \($0.asTime)" } ?? ""
+            return SVG.rectangle(
+                "outage", x: scale.x(outage.lowerBound), y: Self.lanes + Double(index) * Self.row + 2,
+                width: scale.x(outage.upperBound) - scale.x(outage.lowerBound), height: 22,
+                words: lane.isOutForGood ? "\(lane.store) is not back" : "\(lane.store) was down\(time)")
+        }
+    }
+
+    /// It covers the phases and the outages, so that what remains of their bars is as long as the verdict says.
+    private var waitParts: [SVG] {
+        guard let wait = timeline.wait else { return [] }
+        let width = scale.x(wait.upperBound) - scale.x(wait.lowerBound)
+        return [
+            SVG.rectangle(
+                "uncounted", x: scale.x(wait.lowerBound), y: 0, width: width, height: height,
+                words: "not counted: the drill itself delayed the recovery")
+        ]
+    }
+
+    private var writeParts: [SVG] {
         timeline.lanes.enumerated().flatMap { index, lane in
             let top = Self.lanes + Double(index) * Self.row
             func marks(_ kind: String, _ moments: [Double], from: Double, to: Double) -> SVG? {
@@ -98,15 +120,7 @@ struct TimelineDrawing {
                 }
                 return SVG.strokes(kind, places.map { ($0, top + from, top + to) })
             }
-            let outage = lane.outage.map {
-                SVG.rectangle(
-                    "outage", x: scale.x($0.lowerBound), y: top + 2,
-                    width: scale.x($0.upperBound) - scale.x($0.lowerBound), height: 22,
-                    words:
-                        "\(lane.store) out for \(($0.upperBound - $0.lowerBound).asTime)")
-            }
             return [
-                outage,
                 SVG(
                     "path",
                     [("class", "base"), ("d", "M0 \(SVG.number(top + 13))H\(SVG.number(scale.width))")]),
@@ -120,10 +134,11 @@ struct TimelineDrawing {
     private var probeParts: [SVG] {
         timeline.probes.enumerated().flatMap { index, probe in
             probe.failures.map {
-                SVG.rectangle(
+                let seconds = $0.seconds(outside: timeline.wait)
+                return SVG.rectangle(
                     "probe", x: scale.x($0.from), y: top(ofProbe: index) + 7,
                     width: max(scale.x($0.to) - scale.x($0.from), 2), height: 12,
-                    words: "probe \(probe.name) failed for about \($0.seconds.asTime): \($0.seen)")
+                    words: "probe \(probe.name) failed for about \(seconds.asTime): \($0.seen)")
             }
         }
     }

@@ -25,8 +25,10 @@ extension TimelineDrawing {
     /// The moments' names, placed so that none covers another on a phone.
     var momentLabels: [Label] {
         var placer = LabelPlacer()
+        let recovered = timeline.moments.last { $0.name == "healthy again" }
         return timeline.moments.compactMap { moment in
-            let words = "\(moment.name) \(moment.at.asTime)"
+            let seconds = moment == recovered ? timeline.recoverySeconds : nil
+            let words = seconds.map { "healthy after \($0.asTime)" } ?? moment.name
             return placer.place(
                 words, kind: moment.name.replacing(" ", with: "-"), at: scale.percent(moment.at))
         }

@@ -27,13 +27,9 @@ struct CasePage {
     let hasChecks: Bool
     let survey: SurveyPart?
     let change: ChangePart?
-    let took: String
     let outages: [OutageCell]
     let outageShort: String
-    /// Each store's longest gap between acknowledgements.
-    let gaps: String?
-    /// For how long each probe failed.
-    let failedProbes: String?
+    let otherFigures: [OtherFigure]
     let recovery: String
     let budget: String
     /// Recovery against budget, for the table of cases.
@@ -53,7 +49,7 @@ struct CasePage {
         let result: String
         let seen: String
     }
-    /// One store's outage.
+    /// The outage of a store or a probe.
     struct OutageCell {
         let store: String
         let outage: String
@@ -112,16 +108,12 @@ struct CasePage {
         hasChecks = !checks.isEmpty
         survey = verdict.survey.map { SurveyPart($0, isOfChange: verdict.change != nil) }
         change = verdict.change.flatMap(ChangePart.init)
-        took = verdict.finished.map { $0.seconds(since: verdict.started).asTime } ?? "cut off"
-        outages = verdict.outageSeconds.sorted { $0.key < $1.key }.map { store, seconds in
+        outages = verdict.outages.map { store, seconds in
             let text = seconds.map { $0 == 0 ? "none" : $0.asTime } ?? "not back"
             return OutageCell(store: store, outage: text, kind: seconds == nil ? "bad" : "")
         }
         outageShort = hasClients ? verdict.longestOutage ?? "not measured" : "-"
-        gaps = Self.list(
-            (timeline?.lanes ?? []).compactMap { lane in lane.longestGap.map { (lane.store, $0) } })
-        failedProbes = Self.list(
-            (verdict.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }.map { ($0, $1) })
+        otherFigures = OtherFigure.all(of: verdict)
         recovery = verdict.recoverySeconds?.asTime ?? "not measured"
         budget = verdict.budgetSeconds?.asTime ?? "not known"
         recoveryShort =
@@ -157,11 +149,6 @@ struct CasePage {
         guard let fault else { return "none was injected" }
         let seen = fault.seen.map { ": \($0)" } ?? ""
         return "\(fault.kind) on \(fault.target), \(fault.confirmed ? "confirmed" : "not confirmed")\(seen)"
-    }
-
-    /// Names with their times, such as `db 4.2 s, vault 35 ms`; nil if there are none.
-    private static func list(_ times: [(String, Double)]) -> String? {
-        times.isEmpty ? nil : times.map { "\($0) \($1.asTime)" }.joined(separator: ", ")
     }
 
     private static func loss(_ verdict: Verdict) -> String {

@@ -21,8 +21,6 @@ struct TimelinePage {
         let acknowledged: Int
         let refused: Int
         let unknown: Int
-        let outage: String
-        let longestGap: String
     }
 
     let drawing: String
@@ -36,6 +34,7 @@ struct TimelinePage {
     let lines: [Line]
     let storeLines: [StoreLine]
     let hasProbes: Bool
+    let hasWait: Bool
 
     init(_ timeline: Timeline, failing: FailingPoint?, of verdict: Verdict, prefix: String) {
         let drawing = TimelineDrawing(timeline, failing: failing, prefix: prefix)
@@ -54,13 +53,12 @@ struct TimelinePage {
         rowNames = drawing.rows.map { RowName(rowName: $0.name, top: SVG.number($0.top)) }
         lines = Self.lines(timeline, drawing.phaseSpans, failing: failing, prefix: prefix)
         storeLines = timeline.lanes.map { lane in
-            let out = lane.outage.map { ($0.upperBound - $0.lowerBound).asTime } ?? "none"
-            return StoreLine(
+            StoreLine(
                 store: lane.store, acknowledged: lane.acknowledged.count, refused: lane.refused.count,
-                unknown: lane.unknown.count, outage: lane.isOutForGood ? "not back" : out,
-                longestGap: lane.longestGap?.asTime ?? "not measured")
+                unknown: lane.unknown.count)
         }
         hasProbes = !timeline.probes.isEmpty
+        hasWait = timeline.wait != nil
     }
 
     private static func lines(
@@ -95,8 +93,16 @@ struct TimelinePage {
                     link: nil)
             )
         }
+        let waits = [timeline.wait].compactMap(\.self).map {
+            (
+                at: $0.lowerBound,
+                line: Line(
+                    from: $0.lowerBound.asTime, to: $0.upperBound.asTime, what: "not counted",
+                    detail: "the drill itself delayed the recovery", link: nil)
+            )
+        }
         // Lines that begin at the same moment keep their order, which puts the phase first.
-        return (phaseLines + moments + steps + probes).enumerated()
+        return (phaseLines + moments + waits + steps + probes).enumerated()
             .sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.map(\.element.line)
     }
 }

@@ -17,11 +17,13 @@ struct Timeline {
         var refused: [Double]
         var unknown: [Double]
         /// From the fault to the first acknowledged write after the last failed one; nil without an outage.
+        ///
+        /// For a change, it is the longest gap between two acknowledged writes.
         var outage: ClosedRange<Double>?
         /// Whether the store was still down at the end.
         var isOutForGood = false
-        /// The longest time between two acknowledgements after the fault; nil if there was none.
-        var longestGap: Double?
+        /// The outage in the verdict, which leaves out the drill's own wait.
+        var judgedSeconds: Double?
     }
 
     let moments: [Moment]
@@ -29,6 +31,10 @@ struct Timeline {
     let lanes: [Lane]
     /// The probes that were seen to fail, by name, each with its failures.
     let probes: [(name: String, failures: [ProbeFailure])]
+    /// When the drill itself delayed the recovery, which counts for no outage and no recovery time.
+    let wait: ClosedRange<Double>?
+    /// The part of the verdict's recovery time that was measured; nil if the verdict has none.
+    let recoverySeconds: Double?
     /// The last second of which anything is known.
     let end: Double
 
@@ -42,10 +48,14 @@ struct Timeline {
         steps = StepSpan.all(in: one.events)
         probes = Dictionary(grouping: one.events.compactMap { ProbeFailure($0.entry) }, by: \.probe)
             .sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+        wait = one.moment(.confirmed).flatMap { start in
+            one.verdict.waitedSeconds.map { start...start + max(0, $0) }
+        }
+        recoverySeconds = one.verdict.recoverySeconds.map { $0 - (one.declaredSeconds ?? 0) }
         let injected = one.moment(.inject)
         let end = end
         lanes = one.writes.sorted { $0.key < $1.key }.map { store, history in
-            Self.lane(store, history, injected: injected, end: end)
+            Self.lane(store, history, injected: injected, end: end, in: one.verdict)
         }
     }
 
@@ -68,7 +78,7 @@ struct Timeline {
     }
 
     private static func lane(
-        _ store: String, _ history: WriteHistory, injected: Double?, end: Double
+        _ store: String, _ history: WriteHistory, injected: Double?, end: Double, in verdict: Verdict
     ) -> Lane {
         // A write that was under way when the clients were stopped says nothing about its store.
         let history = WriteHistory(writes: history.writes.filter { $0.answered != nil })
@@ -80,13 +90,22 @@ struct Timeline {
             unknown: answers(.unknown))
         // Without a write after the fault, it is unknown whether the store was out.
         guard let injected, history.writes.contains(where: { $0.ended >= injected }) else { return lane }
-        lane.longestGap = history.longestGap(since: injected)
-        if let seconds = history.outage(since: injected) {
-            lane.outage = seconds > 0 ? injected...injected + seconds : nil
-        } else {
+        guard let seconds = history.outage(since: injected) else {
             lane.outage = injected...max(injected, end)
             lane.isOutForGood = true
+            return lane
         }
+        lane.judgedSeconds = verdict.storeOutages[store] ?? nil
+        guard (lane.judgedSeconds ?? seconds) > 0 else { return lane }
+        let isOfChange = verdict.kind == .apply || verdict.change != nil
+        lane.outage =
+            isOfChange ? longestGap(in: lane.acknowledged, since: injected) : injected...injected + seconds
         return lane
+    }
+
+    private static func longestGap(in moments: [Double], since injected: Double) -> ClosedRange<Double>? {
+        let ends = moments.filter { $0 >= injected }
+        let starts = [moments.last { $0 < injected } ?? injected] + ends
+        return zip(starts, ends).max { $0.1 - $0.0 < $1.1 - $1.0 }.map { $0...$1 }
     }
 }
