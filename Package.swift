@@ -1,5 +1,19 @@
 // swift-tools-version: 6.2
+import Foundation
 import PackageDescription
+
+/// Ends SwiftPM's command with one sentence, and without the backtrace of a crash.
+func stop(_ sentence: String) -> Never {
+    FileHandle.standardError.write(Data("\n\(sentence)\n".utf8))
+    exit(1)
+}
+
+// The first line admits Swift 6.2, so that it can get this advice. Its Testing lacks `Test.cancel`.
+#if compiler(>=6.3)
+    let isSwiftTooOld = false
+#else
+    let isSwiftTooOld = true
+#endif
 
 /// Only this project's CI sets the variable, so that a warning of a newer compiler stops no user's build.
 let warnings: [SwiftSetting] =
@@ -354,7 +368,7 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
         package.targets.removeAll { !needed.contains($0.name) && $0.type != .plugin }
         package.products.removeAll { !needed.contains($0.name) }
     } else if !["", "0"].contains(only) {
-        fatalError(
+        stop(
             "DRILLS_ONLY=\(only) is neither 1 nor the name of a module that has tests, such as Runbooks")
     }
 }
@@ -362,7 +376,15 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
 #if os(macOS)
     // A user's own package has this one as a dependency, and its tests may use all of the Linux modules.
     if Context.packageDirectory.split(separator: "/").suffix(3).starts(with: [".build", "checkouts"]) {
-        fatalError("On a Mac, run your drills with `drillctl run`, which uses a Linux VM (docs/reference/mac.md).")
+        stop("On a Mac, run your drills with `drillctl run`, which uses a Linux VM (docs/reference/mac.md).")
+    }
+    // Apple's `swift` sets this variable. With only the Command Line Tools, SwiftPM does not find Testing. Search paths
+    // in this file would not reach the test runner that SwiftPM generates, and that would then succeed without any test.
+    let lacksXcode = Context.environment["SDKROOT"]?.contains("/CommandLineTools/") == true
+    if lacksXcode || isSwiftTooOld {
+        stop(
+            "`swift test` needs Xcode 26.4 or newer: install and select it, or run `make drill`, which does not."
+        )
     }
     // A lab needs Linux. So the same suites are built with two small modules that have them run in the VM.
     if ["", "0", "1"].contains(Context.environment["DRILLS_ONLY"] ?? "") {
@@ -376,4 +398,6 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
                 swiftSettings: strict),
         ]
     }
+#else
+    if isSwiftTooOld { stop("This package needs Swift 6.3 or newer: https://www.swift.org/install/linux/") }
 #endif

@@ -100,6 +100,23 @@ def test_without_a_choice_and_without_lima(mac):
     assert len(issues(printed)) == 1
 
 
+XCODE = "/Applications/Xcode.app/Contents/Developer/Platforms/MacOSX.platform/Developer/SDKs/MacOSX.sdk"
+
+
+@pytest.mark.parametrize(
+    "sdk, swift_needed, is_refused",
+    [(XCODE, "6.3", False), (XCODE, "99", True), ("/Library/Developer/CommandLineTools/SDKs/MacOSX.sdk", "6.3", True)],
+)
+def test_tools_that_cannot_build_the_tests_get_one_sentence(mac, sdk, swift_needed, is_refused):
+    """Linux's SwiftPM would use SDKROOT itself, so the manifest reads it under another name."""
+    manifest = (mac.checkout / "Package.swift").read_text().replace("SDKROOT", "APPLE_SDK")
+    manifest = manifest.replace("#if compiler(>=6.3)\n", f"#if compiler(>={swift_needed})\n")
+    write(mac.home, {"tools/Package.swift": manifest})
+    command = ["swift", "test"] if is_refused else ["swift", "package", "dump-package"]
+    ended = mac.run(*command, cwd=mac.home / "tools", status=int(is_refused), APPLE_SDK=sdk)
+    assert ("or run `make drill`" in ended.stderr.strip().rpartition("\n")[2]) == is_refused
+
+
 def test_a_package_of_the_user_names_the_command_that_works(mac):
     source = shutil.copytree(mac.checkout, mac.home / "recovery-drills", ignore=shutil.ignore_patterns(".build"))
     manifest = f"""// swift-tools-version: 6.2
