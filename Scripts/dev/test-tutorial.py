@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""test-tutorial.py PREFIX [--debian RELEASE]: follows docs/guides/04-tutorial.md in an empty folder, with the drillctl in PREFIX.
+"""test-tutorial.py PREFIX [--debian RELEASE]: follows the tutorial in an empty folder, with the drillctl in PREFIX.
 
 Its `sh` blocks are run in one shell, and its `diff` blocks are applied to the files that they name. The lines of its
 `text` blocks must be printed, in their order; an ellipsis stands for any text. With --debian, the machines

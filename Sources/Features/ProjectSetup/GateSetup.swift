@@ -85,7 +85,8 @@ package struct GateSetup {
             guard let forge = Forge(of: folder) else {
                 throw DrillError(
                     "\(folder) has no remote on Gitea or GitHub",
-                    next: "add it with `git remote add origin URL`; for another CI, see docs/guides/07-gate.md")
+                    next:
+                        "add it with `git remote add origin URL`; for another CI, see docs/guides/07-gate.md")
             }
             let name = URL(filePath: folder).lastPathComponent
             guard name.wholeMatch(of: /[\w.-]+/) != nil else {

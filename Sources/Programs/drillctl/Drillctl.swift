@@ -16,6 +16,7 @@ struct Drillctl: AsyncParsableCommand {
               0    success, or the answer is yes
               1    the answer is no: something is missing, not drillable, or not passed
               2    error; standard error says why, and what to do next
+              3    only from apply: no changed file can take effect in the lab
               64   the command line is wrong
               130  stopped by Ctrl-C and cleaned up (143: SIGTERM, 129: terminal closed)
             """,

@@ -26,7 +26,8 @@ enum ContainerHost {
         let requirements = [ids, mapper, cgroup, overlay, watches]
         guard cgroup.isMet, overlay.isMet else { return requirements }
         let machine = await finding(
-            "a machine", remedy: "run `drillctl cache verify --deep`, or use a host that docs/guides/01-install.md lists"
+            "a machine",
+            remedy: "run `drillctl cache verify --deep`, or use a host that docs/guides/01-install.md lists"
         ) { try await tryMachine(from: .standard()) }
         return requirements + [machine]
     }

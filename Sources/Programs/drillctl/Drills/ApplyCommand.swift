@@ -15,7 +15,8 @@ struct ApplyCommand: AsyncParsableCommand {
             again. It prints what the change has done, with its losses first.
 
             Settings and programs may change, but no data may be lost. The lab must stay healthy, its scheduled \
-            jobs must still save what they saved, and it must survive a reboot. docs/guides/06-changes.md has the details.
+            jobs must still save what they saved, and it must survive a reboot. \
+            docs/guides/06-changes.md has the details.
 
             If the lab has several repositories, run it in any of them. It applies that one's change, and the \
             uncommitted edits of the others. A change of planned-only roots is only planned, and starts no machine.

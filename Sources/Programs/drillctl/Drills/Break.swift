@@ -16,13 +16,15 @@ struct Break: AsyncParsableCommand {
               on pi2      switch a machine on; `off pi2` switches it off
               plug pi2    plug its network cable back in
               new pi2     replace it with a blank machine that knows your key
-              disk out    bring the off-site disk to your laptop; `disk back` returns it (profile lab)
-              tell box    give the off-site box the host keys that you know (profile lab)
+              disk out    profile lab: fetch the off-site disk; `disk back` returns it
+              tell box    profile lab: give the off-site box your known host keys
               status      show what the lab looks like from outside
-              done        say that you have finished; this stops the clock if the lab is healthy
+              done        you have finished; the clock stops if the lab is healthy
               give up     end the drill as failed; no write is read back
             When you are done and the lab is healthy, every write is read back, and the score is printed. \
             The evidence is stored separately, in evidence/by-hand.
+
+            Exits 0 when the case passed, 1 when it did not.
 
             Example:
               $ drillctl break NodeKill --case pi2

@@ -41,7 +41,8 @@ struct Explain: ParsableCommand {
         }
         if let gate = gates.first(where: { $0[0].lowercased() == drill.lowercased() }) {
             return print(
-                "\(gate[0]) is a \(gate[1]). It breaks nothing; docs/reference/fidelity-gates.md says what it checks.")
+                "\(gate[0]) is a \(gate[1]). It breaks nothing; docs/reference/fidelity-gates.md says what it checks."
+            )
         }
         let definition = try profile.drill(named: drill)
         let row = try RecoveryMap(contentsOf: project.recoveryMap).row(

@@ -10,6 +10,8 @@ struct Reap: AsyncParsableCommand {
             folders. Every start does the same automatically. Sandboxes whose owner is still running are not \
             touched.
 
+            Exits 0 when nothing is left, 1 when something could not be removed.
+
             Example:
               $ drillctl reap
             """)

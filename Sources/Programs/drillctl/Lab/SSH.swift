@@ -13,6 +13,8 @@ struct SSH: ParsableCommand {
             Arguments after the machine are the command to run there. If the command has options, put `--` \
             before it, or drillctl may read them as its own.
 
+            Exits with the status of ssh.
+
             Examples:
               $ drillctl ssh pi1
               $ drillctl ssh pi2 sudo systemctl status openbao
@@ -45,6 +47,8 @@ struct Shell: ParsableCommand {
             Opens a shell in the environment where runbook steps run. It has `ssh` and the profile's tools, \
             and reaches the lab's machines by name. It cannot access this host or anything else outside the \
             sandbox. A command after `--` runs in ~/lab instead of the shell.
+
+            Exits with the status of the shell or the command.
 
             Examples:
               $ drillctl shell

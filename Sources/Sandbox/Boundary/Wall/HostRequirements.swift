@@ -37,7 +37,8 @@ import Foundation
             }
         #else
             throw BoundaryError.hostLacks(
-                what: "it has no Linux namespaces", remedy: "run inside a Linux VM (see docs/reference/mac.md)")
+                what: "it has no Linux namespaces",
+                remedy: "run inside a Linux VM (see docs/reference/mac.md)")
         #endif
     }
 
