@@ -154,19 +154,10 @@ struct ReportPage {
 
     private static func summary(_ runs: [RunEvidence], _ verdicts: [Verdict]) -> String {
         let began = runs.compactMap(\.record?.started).min() ?? verdicts.map(\.started).min()
-        // Adds up the runs' own times, because a game day may have paused overnight between two runs.
-        let spans = runs.compactMap { run -> Double? in
-            let verdicts = run.cases.map(\.verdict)
-            guard let began = run.record?.started ?? verdicts.map(\.started).min(),
-                let ended = verdicts.compactMap(\.finished).max()
-            else { return nil }
-            return ended.seconds(since: began)
-        }
         var parts: [String] = []
         if let began { parts.append("Started \(ReportWords.moment(began))") }
         let labs = runs.compactMap(\.record).map(Verdict.Sandbox.init(of:)).filter { $0.profile != "unknown" }
         parts += Set(labs.map { "profile \($0.profile) on \($0.providerDescription)" }).sorted()
-        if !spans.isEmpty { parts.append("took \(spans.reduce(0, +).asTime)") }
         let commits = Set(runs.map { ReportWords.commit($0.record?.commit, dirty: $0.record?.dirty) })
             .sorted()
         parts.append("commit \(commits.joined(separator: "; "))")

@@ -87,7 +87,7 @@ struct RunPage {
                 seconds: $0.seconds.asTime)
         }
         (isolation, isolationKind) = Self.isolation(record)
-        facts = Self.facts(record)
+        facts = Self.facts(record) + Self.duration(of: run)
     }
 
     private static func isolation(_ record: RunRecord?) -> (String, String) {
@@ -112,6 +112,17 @@ struct RunPage {
             "Isolation was verified when the run began: all \(record.boundary.count) checks passed.\(reachable)",
             "passed"
         )
+    }
+
+    private static func duration(of run: RunEvidence) -> [Fact] {
+        guard let began = run.record?.started, let ended = run.cases.compactMap(\.verdict.finished).max()
+        else {
+            return []
+        }
+        let time = ended.seconds(since: began).asTime
+        return [
+            Fact(key: "Took", value: "\(time), without the lab's build and the restore of the first sandbox")
+        ]
     }
 
     private static func facts(_ record: RunRecord?) -> [Fact] {

@@ -35,7 +35,7 @@ struct Timeline {
     let wait: ClosedRange<Double>?
     /// The part of the verdict's recovery time that was measured; nil if the verdict has none.
     let recoverySeconds: Double?
-    /// The last second of which anything is known.
+    /// The last second that is drawn.
     let end: Double
 
     /// Reads a case's evidence; nil if it has no event and no write.
@@ -43,9 +43,13 @@ struct Timeline {
         let last = one.events.last?.at ?? 0
         let written = one.writes.values.flatMap(\.writes).map(\.ended).max() ?? 0
         guard last > 0 || written > 0 else { return nil }
-        end = max(last, written)
         moments = one.events.compactMap(Self.moment)
         steps = StepSpan.all(in: one.events)
+        // Surveys and quiet runs follow a recovery. They have nothing to draw, and would squeeze all else into a corner.
+        let hasRecovered = one.verdict.result == .passed && moments.last?.name == "healthy again"
+        let drawn =
+            moments.map(\.at) + steps.compactMap(\.end) + one.events.compactMap { ProbeFailure($0.entry)?.to }
+        end = max(hasRecovered ? drawn.max() ?? last : last, written)
         probes = Dictionary(grouping: one.events.compactMap { ProbeFailure($0.entry) }, by: \.probe)
             .sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
         wait = one.moment(.confirmed).flatMap { start in
