@@ -18,7 +18,7 @@ extension Verdict {
         }
     }
 
-    /// For each probe that has failed, for how long it did. Of a change, only the probes that were judged.
+    /// For each probe that has failed, for how long it did; of a change, only the probes that were judged.
     package var probeOutages: [String: Double] {
         if let judged = change?.judgedOutageSeconds { return judged.filter { outageSeconds[$0.key] == nil } }
         // An older verdict does not say when its probes failed, so assume that they did during the whole wait.
