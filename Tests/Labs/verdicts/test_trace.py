@@ -16,7 +16,8 @@ def test_nothing_outside_the_sandbox_speaks_ip(new_project, tmp_path):
     project = new_project(HERE / "projects")
     # Building an image is allowed to download.
     project.drillctl("checkpoint")
-    command = [HERE / "../../Scripts/wall-trace.sh", "--containers", tmp_path / "trace", os.environ["DRILLCTL"], "run"]
+    tracer = HERE.parents[2] / "Scripts/wall-trace.sh"
+    command = [tracer, "--containers", tmp_path / "trace", os.environ["DRILLCTL"], "run"]
     variables = os.environ | {"CI": "true", "DRILL_PROFILE": "solo"}
     subprocess.run(command, cwd=project.folder, env=variables, check=True)
     assert project.cases()["stopped"]["result"] == "passed"
