@@ -29,6 +29,8 @@ struct CommandsPageTests {
         func section(without common: [Substring]) -> String {
             let own = options.filter { !common.contains($0) }.joined(separator: "\n")
             let optionsPart = own.isEmpty ? "" : "\n\n\(own)"
+            // The usage need not repeat the options that follow it.
+            let usage = usage.replacing(/\ \[(--[a-z0-9-]+)[^\]]*\]/) { own.contains("\($0.1) ") ? "" : $0.0 }
             let sentences = abstract + (exits.map { "\n\($0)" } ?? "")
             return "## drillctl \(name)\n\n\(sentences)\n\n```text\n\(usage)\(optionsPart)\n```"
         }
