@@ -54,7 +54,8 @@ import Testing
         var examples = 0
         for name in try FileManager.default.subpathsOfDirectory(atPath: folder) where name.hasSuffix(".md") {
             var page = try String(contentsOfFile: "\(folder)/\(name)", encoding: .utf8)
-            #expect(!page.contains("\ndrillctl runbook check"), "\(name) has a check without its output")
+            let bareCheck = /\ndrillctl runbook check(?! \[<path>\])/
+            #expect(!page.contains(bareCheck), "\(name) has a check without its output")
             for example in page.components(separatedBy: "```console\n$ drillctl runbook check ").dropFirst() {
                 let shown = example.components(separatedBy: "\n```")[0] + "\n"
                 let command = String(shown.prefix { $0 != "\n" })
