@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 HERE = Path(__file__).parent
-RECORDINGS = HERE.parent / "Judges/Recordings"
+RECORDINGS = HERE.parents[1] / "Swift/Judges/Recordings"
 CASES = {
     name: one for file in sorted(RECORDINGS.glob("*.yml")) for name, one in yaml.safe_load(file.read_text()).items()
 }
