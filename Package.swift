@@ -378,9 +378,22 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
     if Context.packageDirectory.split(separator: "/").suffix(3).starts(with: [".build", "checkouts"]) {
         stop("On a Mac, run your drills with `drillctl run`, which uses a Linux VM (docs/reference/mac.md).")
     }
-    // Apple's `swift` sets this variable. With only the Command Line Tools, SwiftPM does not find Testing. Search paths
-    // in this file would not reach the test runner that SwiftPM generates, and that would then succeed without any test.
-    let lacksXcode = Context.environment["SDKROOT"]?.contains("/CommandLineTools/") == true
+    /// The developer folder that is selected; nil if the Mac does not say.
+    ///
+    /// The SDK does not show it: `xcrun` may take that of the Command Line Tools although Xcode is selected.
+    func developerFolder() -> String? {
+        let question = Process()
+        let answer = Pipe()
+        question.executableURL = URL(fileURLWithPath: "/usr/bin/env")
+        question.arguments = ["xcode-select", "--print-path"]
+        question.standardOutput = answer
+        question.standardError = FileHandle.nullDevice
+        guard (try? question.run()) != nil else { return nil }
+        return String(data: answer.fileHandleForReading.readDataToEndOfFile(), encoding: .utf8)
+    }
+    // With only the Command Line Tools, SwiftPM does not find Testing. Search paths in this file would not reach the
+    // test runner that SwiftPM generates, and that would then succeed without any test.
+    let lacksXcode = developerFolder()?.contains("/CommandLineTools") == true
     if lacksXcode || isSwiftTooOld {
         stop(
             "`swift test` needs Xcode 26.4 or newer: install and select it, or run `make drill`, which does not."
