@@ -69,9 +69,13 @@ struct HostLook {
         guard !ImageRecipe.asRoot.isEmpty else { return .good("owners", "root can give files any owner") }
         guard find("newuidmap") != nil else { return .missing("owners", "newuidmap is not on PATH") }
         do {
-            let said = try await HostCommand.run(ImageRecipe.asRoot + ["true"], deadline: .seconds(30))
+            let said = try await HostTrial.run(ImageRecipe.asRoot + ["true"], seconds: 30)
             guard !said.succeeded else {
                 return .good("owners", "this user can give files other owners in a namespace")
+            }
+            guard said.exit != 128 + SIGKILL else {
+                return .missing(
+                    "owners", "`unshare` did not end in 30 s", remedy: "try again when the host is less busy")
             }
             // newuidmap says this if the user has no range of ids. Any other error means that the kernel refuses.
             guard said.errorText.contains("no line matching user") else {
@@ -100,12 +104,13 @@ struct HostLook {
 
     var tunnels: HostCheck {
         let device = "/dev/net/tun"
+        // The check of namespaces has the same remedy, word for word, so that the report names it once.
+        let remedy = "\(HostRequirements.sudo)modprobe tun && \(HostRequirements.sudo)chmod 0666 \(device)"
         guard FileManager.default.fileExists(atPath: device) else {
-            return .missing(device, "there is none", remedy: "\(HostRequirements.sudo)modprobe tun")
+            return .missing(device, "there is none", remedy: remedy)
         }
         guard access(device, R_OK | W_OK) == 0 else {
-            return .missing(
-                device, "this user may not open it", remedy: "\(HostRequirements.sudo)chmod 0666 \(device)")
+            return .missing(device, "this user may not open it", remedy: remedy)
         }
         return .good(device, "this user may open it")
     }
