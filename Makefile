@@ -7,7 +7,7 @@ include Scripts/mac/mac.mk
 else
 
 .DEFAULT_GOAL := help
-.PHONY: help setup build up down test drill controls api-check soak gameday wall-trace report-check lint fmt bench doctor clean
+.PHONY: help setup build up down test first-drill drill controls api-check soak gameday wall-trace report-check lint fmt bench doctor clean
 .PHONY: install dist programs tutorial debian13 slices recordings
 
 # From 6.4 on, Swift defaults to another build system, which puts programs and tests elsewhere. Scripts name this one too.
@@ -94,6 +94,17 @@ slices: build ## run all other tests, with container machines and real servers; 
 
 recordings: build ## run the cases that Tests/Swift/Judges replays, and save them again; FILTER chooses by name
 	@Scripts/pytest Tests/Labs/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')
+
+# Set-up and the build depend on the profile, so the choice is saved before `drillctl use` exists.
+first-drill: ## choose profile cluster unless one is chosen, set up, build, and run the drill VaultSeal
+	@chosen=$${DRILL_PROFILE:-$$(cat .drill-profile 2>/dev/null)}; \
+	if [ -n "$$chosen" ]; then \
+	  echo "first-drill: you have chosen profile $$chosen, so this drills it"; \
+	else \
+	  echo cluster >.drill-profile && \
+	  echo 'first-drill: profile cluster is now chosen for this clone; `drillctl use` chooses another'; \
+	fi
+	@$(MAKE) --no-print-directory drill FILTER=VaultSeal
 
 drill: build ## set up, build, run the drills, and print their verdicts
 	@Scripts/drill.sh

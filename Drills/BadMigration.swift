@@ -8,6 +8,7 @@ import Testing
 /// - The runbook: sets the changed table aside, restores it from the newest dump, and says what is lost.
 /// - Fails: when the app stays broken, a row from before the dump or of another table is gone, the loss is not
 ///   reported, or a step fails.
+@Suite(.skipped(without: DrillCase.of))
 struct BadMigration {
     @Test("A migration stopped halfway", arguments: try DrillCase.of("BadMigration"))
     func aMigrationStoppedHalfway(_ one: DrillCase) async throws { try await drill(one) }

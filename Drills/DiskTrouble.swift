@@ -11,6 +11,7 @@ import Testing
 ///   switched off and on, then brings back what failed meanwhile, in the same order as after a power cut. Vault's
 ///   node on a disk that was read-only joins again.
 /// - Fails: when the lab is not healthy again, redundancy included, an acknowledged write is gone, or a step fails.
+@Suite(.skipped(without: DrillCase.of))
 struct DiskTrouble {
     @Test("A disk is full, read-only, slow or stuck", arguments: try DrillCase.of("DiskTrouble"))
     func aDiskIsInProblem(_ one: DrillCase) async throws { try await drill(one) }

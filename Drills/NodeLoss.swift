@@ -10,6 +10,7 @@ import Testing
 ///   operator's side.
 /// - Fails: when the new machine does not join, more acknowledged writes are lost than the backups allow, or a step fails.
 ///   In `lab` also when a voter or a replica is missing, or the off-site box gets no copies from a new pi3.
+@Suite(.skipped(without: DrillCase.of))
 struct NodeLoss {
     @Test("A machine is lost for good", arguments: try DrillCase.of("NodeLoss"))
     func aMachineIsLostForGood(_ one: DrillCase) async throws { try await drill(one) }

@@ -10,6 +10,7 @@ import Testing
 /// - The runbook: compares all copies by digest and signature, sets the wrong ones aside, heals them from the good ones
 ///   and compares again.
 /// - Fails: when any two replicas still differ, the wrong bytes won, an acknowledged write is gone, or a step fails.
+@Suite(.skipped(without: DrillCase.of))
 struct StorageCorruption {
     @Test("A file of the volume is damaged", arguments: try DrillCase.of("StorageCorruption"))
     func aFileOfTheVolumeIsDamaged(_ one: DrillCase) async throws { try await drill(one) }

@@ -10,6 +10,7 @@ import Testing
 ///   database, the repositories and the volume.
 /// - Fails: when anything is not healthy again, an acknowledged write is lost that the newest off-site copy has, no new
 ///   copy reaches the off-site box, or a step fails.
+@Suite(.skipped(without: DrillCase.of))
 struct TotalLoss {
     @Test("Everything is lost", arguments: try DrillCase.of("TotalLoss"))
     func everythingIsLost(_ one: DrillCase) async throws { try await drill(one) }

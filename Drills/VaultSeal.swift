@@ -7,6 +7,7 @@ import Testing
 /// - Breaks: Vault stops serving, because somebody seals it, its process or pod ends, or its machine restarts.
 /// - The runbook: finds what is sealed, unseals it, and gets the app new credentials if it lost its own.
 /// - Fails: when Vault stays sealed, the app does not work, an acknowledged secret is gone, or a step fails.
+@Suite(.skipped(without: DrillCase.of))
 struct VaultSeal {
     @Test("Vault is sealed", arguments: try DrillCase.of("VaultSeal"))
     func vaultIsSealed(_ one: DrillCase) async throws {

@@ -46,14 +46,18 @@ extension DrillCase {
     ///
     /// These suites get all cases of that example, and none of another profile.
     package static func ofLonghorn(_ drill: String) throws -> [DrillCase] {
-        guard ChosenProfile.current.isLonghorn else {
-            try ChosenProfile.current.refuseIfAskedFor(
-                "Longhorn", advice: "drillctl use \(ChosenProfile.longhorn)")
-            return []
-        }
+        guard ChosenProfile.current.isLonghorn else { return [] }
         let cases = try ChosenProfile.current.cases().filter { $0.drill == drill }
         RunInVM.select(cases)
         return cases
+    }
+
+    /// Whether that example is chosen; throws if it is not, and `--filter` leaves nothing else to drill.
+    package static func areOfLonghorn() throws -> Bool {
+        if ChosenProfile.current.isLonghorn { return true }
+        try ChosenProfile.current.refuseIfAskedFor(
+            "Longhorn", advice: "drillctl use \(ChosenProfile.longhorn)")
+        return false
     }
 
     /// The cases of all drills of the chosen profile but these, which have suites of their own.

@@ -57,7 +57,7 @@ final class RunInVM: Sendable {
     private static func offerCluster() {
         let line =
             "drill: no lab is chosen, so this drills `lab` on VMs. If they are emulated, as on a Mac before the M3, "
-            + "the first run takes 30 min or more. This is quicker: DRILL_PROFILE=cluster swift test --filter VaultSeal\n"
+            + "the first run takes 30 min or more. `make first-drill` chooses the quicker profile `cluster`.\n"
         FileHandle.standardError.write(Data(line.utf8))
     }
 }

@@ -63,13 +63,19 @@ extension DrillCase {
 
     /// The cases of a drill, for a suite in `Longhorn`; none unless the Longhorn example is the chosen profile.
     package static func ofLonghorn(_ drill: String) throws -> [DrillCase] {
-        guard try isLonghornChosen else {
-            try TestFront.refuseWithoutLonghorn()
-            return []
-        }
+        guard try isLonghornChosen else { return [] }
         let cases = try TestFront.runner.chosen.cases.filter { $0.drill == drill }
         if cases.isEmpty { try TestFront.refuseEmpty(drill) }
         return cases
+    }
+
+    /// Whether the chosen cases are those of the Longhorn example.
+    ///
+    /// - Throws: `DrillError` if they are not, and `--filter` leaves nothing else to drill.
+    package static func areOfLonghorn() throws -> Bool {
+        if try isLonghornChosen { return true }
+        try TestFront.refuseWithoutLonghorn()
+        return false
     }
 
     private static var isLonghornChosen: Bool {

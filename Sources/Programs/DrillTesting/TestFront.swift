@@ -34,12 +34,10 @@ enum TestFront {
 
     /// Suggests the quicker profile `cluster` if none is chosen; whether KVM works is known only once the image is built.
     private static func offerCluster() {
-        guard Settings.current.profile == nil, let environment = try? runner.environment,
-            environment.checkout.kind != .repository, environment.profile.name == Checkout.defaultProfile
-        else { return }
+        guard (try? runner.environment.checkout.lacksChoiceOfProfile) == true else { return }
         Reporter.shared.tell(
             "this drills the default profile `lab`, on VMs. Without a working KVM, the first run takes 30 min or more. "
-                + "This is quicker: DRILL_PROFILE=cluster swift test --filter VaultSeal")
+                + "`make first-drill` chooses the quicker profile `cluster`.")
     }
 
     /// Shows progress, ends the labs on Ctrl-C, and concludes when the process exits; further calls do nothing.
@@ -101,16 +99,13 @@ enum TestFront {
         }
     }
 
-    /// Throws, once, if `--filter` leaves only suites in `Longhorn` while another profile is chosen.
+    /// Throws if `--filter` leaves only suites in `Longhorn` while another profile is chosen.
     static func refuseWithoutLonghorn() throws {
         let profile = try runner.environment.profile
         // This ignores CASES. If that leaves nothing to drill, the profile's own suites say so.
         guard try Selection().isEmptied(by: filters, of: profile) else { return }
-        guard !hasRefusedLonghorn.exchange(true, ordering: .relaxed) else { return }
         throw DrillError.noLonghorn(in: profile)
     }
-
-    private static let hasRefusedLonghorn = Atomic(false)
 
     private static var filters: [String] {
         let arguments = CommandLine.arguments

@@ -9,6 +9,7 @@ import Testing
 /// Building its image takes half an hour if every program in it is emulated. So this runs only if ARM64=1 asks for it,
 /// after `make setup ARM64=1`: `make controls ARM64=1 FILTER=Architecture`.
 @Suite(
+    .onRequest,
     .enabled(
         if: ProcessInfo.processInfo.environment["ARM64"] == "1", "ARM64=1 asks for an arm64 guest"))
 struct ArchitectureControls {

@@ -6,7 +6,7 @@ import Testing
 @testable import DrillKit
 
 /// Drills of DatabaseDrop that must not pass: a step is missing, a copy is of the wrong moment, or a loss is hidden.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct DatabaseControls {
     static let folder = Control(experiment: .databaseDrop, name: "folder deleted")
     static let database = Control(experiment: .databaseDrop, name: "database dropped")

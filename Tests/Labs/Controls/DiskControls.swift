@@ -5,7 +5,7 @@ import Runbooks
 import Testing
 
 /// Drills of DiskTrouble that must not pass: the disk is fine, or a step of the section is missing.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct DiskControls {
     /// The disk of the database's machine is full.
     ///

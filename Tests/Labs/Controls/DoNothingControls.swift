@@ -8,7 +8,7 @@ import Testing
 /// Runs every case of every drill with an empty section, and expects the lab to stay broken.
 ///
 /// Only a case with `healsItself` must pass, since the lab recovers from it without help.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct DoNothingControls {
     static let cases = Experiment.all.flatMap { experiment in
         experiment.asked.map { Control(experiment: experiment, name: $0.name) }

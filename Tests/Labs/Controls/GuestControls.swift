@@ -9,7 +9,7 @@ import Testing
 ///
 /// The same program also makes each attempt where it must succeed, first against a stand-in for prod on the machine's
 /// own segment. Otherwise its failure would mean nothing.
-@Suite(.lab(), .serialized)
+@Suite(.onRequest, .lab(), .serialized)
 struct GuestControls {
     private func inLab<Value>(_ body: (Sandbox) async throws -> Value) async throws -> Value {
         try await LabBench.ofThisTest().visit("guest control", body)

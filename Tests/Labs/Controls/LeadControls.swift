@@ -7,7 +7,7 @@ import Testing
 /// Each node becomes Vault's leader at the first try when it is told to, as half of the drills require.
 ///
 /// This depends on how raft chooses the node that it hands over to, which another release of the server may change.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct LeadControls {
     @Test func whoeverIsMeantLeadsAfterOneStep() async throws {
         try await LabBench.ofThisTest().visit("lead control") { sandbox in

@@ -5,7 +5,7 @@ import Runbooks
 import Testing
 
 /// Drills of NodeKill that must not pass: a step of the section is missing, or the power stays on.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct NodeKillControls {
     /// The machine that neither leads Vault nor runs the app, so that the others have the least to take over.
     static let quietest = Control(experiment: .nodeKill, name: "pi2, not leading")

@@ -5,7 +5,7 @@ import Runbooks
 import Testing
 
 /// Drills of NodeLoss with something changed: a step of the section is missing, no machine is lost, or a peer is late.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct NodeLossControls {
     /// The machine whose loss needs the most steps: what was only there comes back from backups.
     static let database = Control(experiment: .nodeLoss, name: "pi2, with the database")

@@ -6,7 +6,7 @@ import Testing
 @testable import DrillKit
 
 /// The plays change nothing when they run again, and what they configure works.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct PlayControls {
     /// A play that changes something at every run would do so in prod too.
     ///

@@ -7,7 +7,7 @@ import Testing
 /// Drills of PowerCut that must not pass.
 ///
 /// A step of the section is missing, the power stays on, or machines report data as written to disk when it is not.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct PowerControls {
     /// In this case every step has something to do, even the one that sets the clocks.
     static let stale = Control(experiment: .powerCut, name: "clocks stale at boot")

@@ -7,7 +7,7 @@ import Testing
 /// The runbook's tools for the database, on what the lab's own databases do not have.
 ///
 /// None of them may call something whole that has lost rows.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct RepairControls {
     @Test func unloggedRowsAreNotGivenUpUnasked() async throws {
         try await Shop.visit { shop in

@@ -7,7 +7,7 @@ import Testing
 /// A restored lab is healthy, however old its checkpoint is and whether or not memory is restored with the disks.
 ///
 /// Two labs can be restored side by side, and no restore changes the checkpoint.
-@Suite(.lab(), .serialized)
+@Suite(.onRequest, .lab(), .serialized)
 struct RestoreControls {
     /// Restores the lab, writes a secret, reads it back, and ends the sandbox.
     private func restoreAndUse(

@@ -7,7 +7,7 @@ import Testing
 /// Drills of VaultSeal that must not pass: the section is wrong, the human makes a mistake, or there is no fault.
 ///
 /// Each is a whole drill on a real lab. It shows that the runbook is what recovers, and nothing else.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct SealControls {
     /// The hardest case: all nodes sealed, so that every node must be unsealed by the section.
     static let allSealed = Control(experiment: .vaultSeal, name: "all three processes killed")

@@ -7,7 +7,7 @@ import Testing
 /// Drills of StorageCorruption that must not pass.
 ///
 /// No file is damaged, a heal is skipped, a healer ends, or rotten copies get a vote.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct StorageControls {
     static let signed = Control(experiment: .storageCorruption, name: "bytes flipped in a signed file")
     static let two = Control(experiment: .storageCorruption, name: "same file damaged on two of three")

@@ -7,7 +7,7 @@ import Testing
 /// Drills of TotalLoss that must not pass.
 ///
 /// The machines are still there, the off-site copies are too old, or a step of the section is missing.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct TotalLossControls {
     static let all = Control(experiment: .totalLoss, name: "all three machines lost")
 

@@ -9,7 +9,7 @@ import Testing
 @testable import DrillKit
 
 /// A sandbox with a way out gets no drill, because the proof of its wall fails before any fault is injected.
-@Suite(.lab())
+@Suite(.onRequest, .lab())
 struct WallControls {
     @Test func aSandboxWithARouteOutIsNotDrilled() async throws {
         let bench = try LabBench.ofThisTest()

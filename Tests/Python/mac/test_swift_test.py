@@ -1,6 +1,8 @@
 """`swift test` on macOS: the package as a Mac sees it, built by Linux's Swift. test_real_program.py adds real labs."""
 
+import re
 import shutil
+from pathlib import Path
 
 import pytest
 from simulated_mac import BUILD_SECONDS, REPOSITORY, SWIFT_TEST, isolated_mac, swift_folder, write
@@ -56,6 +58,8 @@ def test_one_run_serves_the_selected_cases_of_the_chosen_lab(mac):
     printed = swift_test(mac, "VaultSeal")
     assert [line for line in printed.splitlines() if "drilling" in line] == [r"drilling \b(VaultSeal)/ of cluster"]
     assert "with 3 test cases passed" in printed
+    assert re.findall(r"Suite (\w+) passed", printed) == ["VaultSeal"]
+    assert "Suite Longhorn skipped" in printed
 
 
 def test_a_fidelity_gate_is_a_test_too(mac):
@@ -74,6 +78,12 @@ def test_a_case_without_a_verdict_fails_unless_it_was_left_out(mac):
     (issue,) = issues(swift_test(mac, "VaultSeal", status=1))
     assert SEALS[2] in issue
     assert issues(swift_test(mac, "VaultSeal", CASES=SEALS[0])) == []
+
+
+def test_a_suite_whose_cases_were_all_left_out_has_not_passed(mac):
+    answer(mac, PASSES)
+    printed = swift_test(mac, "VaultSeal|NodeKill", CASES=SEALS[0])
+    assert re.findall(r"Suite (\w+) passed", printed) == ["VaultSeal"]
 
 
 def test_a_run_that_fails_after_its_verdicts_does_not_pass(mac):
@@ -96,25 +106,33 @@ def test_without_a_choice_and_without_lima(mac):
     (mac.checkout / ".drill-profile").unlink()
     path = mac.environment["PATH"].replace(f"{mac.world}/bin:", "")
     printed = swift_test(mac, "VaultSeal", status=1, PATH=path, DRILL_VM="")
-    assert printed.index("DRILL_PROFILE=cluster swift test") < printed.index("brew install lima")
+    assert printed.index("make first-drill") < printed.index("brew install lima")
     assert len(issues(printed)) == 1
 
 
-XCODE = "/Applications/Xcode.app/Contents/Developer/Platforms/MacOSX.platform/Developer/SDKs/MacOSX.sdk"
+XCODE = "/Applications/Xcode.app/Contents/Developer"
+TOOLS = "/Library/Developer/CommandLineTools"
 
 
-@pytest.mark.parametrize(
-    "sdk, swift_needed, is_refused",
-    [(XCODE, "6.3", False), (XCODE, "99", True), ("/Library/Developer/CommandLineTools/SDKs/MacOSX.sdk", "6.3", True)],
-)
-def test_tools_that_cannot_build_the_tests_get_one_sentence(mac, sdk, swift_needed, is_refused):
-    """Linux's SwiftPM would use SDKROOT itself, so the manifest reads it under another name."""
-    manifest = (mac.checkout / "Package.swift").read_text().replace("SDKROOT", "APPLE_SDK")
+@pytest.mark.parametrize("selected, swift_needed", [(XCODE, "99"), (TOOLS, "6.3")])
+def test_tools_that_cannot_build_the_tests_get_one_sentence(mac, selected, swift_needed):
+    manifest = (mac.checkout / "Package.swift").read_text()
     manifest = manifest.replace("#if compiler(>=6.3)\n", f"#if compiler(>={swift_needed})\n")
     write(mac.home, {"tools/Package.swift": manifest})
-    command = ["swift", "test"] if is_refused else ["swift", "package", "dump-package"]
-    ended = mac.run(*command, cwd=mac.home / "tools", status=int(is_refused), APPLE_SDK=sdk)
-    assert ("or run `make drill`" in ended.stderr.strip().rpartition("\n")[2]) == is_refused
+    ended = mac.run("swift", "test", cwd=mac.home / "tools", status=1, SELECTED=selected)
+    assert "or run `make drill`" in ended.stderr.strip().rpartition("\n")[2]
+
+
+def test_xcode_may_use_the_sdk_of_the_command_line_tools(mac):
+    """Linux's SwiftPM uses SDKROOT too, so that SDK consists of links to this host's files."""
+    sdk = mac.world / f"{TOOLS[1:]}/SDKs/MacOSX.sdk"
+    (sdk / "usr/lib").mkdir(parents=True)
+    (sdk / "usr/lib/swift").symlink_to(swift_folder() / "lib/swift")
+    for pattern in "lib*", "usr/include", "usr/lib/*-linux-gnu", "usr/lib/gcc":
+        for path in Path("/").glob(pattern):
+            (sdk / path.relative_to("/")).symlink_to(path)
+    answer(mac, PASSES)
+    assert "with 3 test cases passed" in swift_test(mac, "VaultSeal", SDKROOT=str(sdk), SELECTED=XCODE)
 
 
 def test_a_package_of_the_user_names_the_command_that_works(mac):

@@ -80,7 +80,7 @@ import Testing
         }
     }
 
-    @Test func aPowerCutEndsItAndKeepsItsFiles() async throws {
+    @Test func cuttingThePowerEndsItAndKeepsItsFiles() async throws {
         try await TinyLab.with { _, one, two in
             let before = try await one.bootID
             try await one.shell("echo kept >/srv/data/later; touch /run/lost")

@@ -158,7 +158,7 @@ struct DraftTests {
     }
 
     @Test(arguments: [("k3s", 2048), ("longhorn", 4096)])
-    func onlyLonghornGetsVMs(role: String, memoryMB: Int) async throws {
+    func onlyReplicatedVolumesGetVMs(role: String, memoryMB: Int) async throws {
         let repository = try UsersRepository(with: [
             "site.yml": "- hosts: all\n  roles: [\(role)]\n",
             "roles/\(role)/tasks/main.yml": "- command: swapoff -a\n",

@@ -27,7 +27,27 @@ import Testing
         #expect(ended.exit == 1)
         let line = try #require(ended.out.split(separator: "\n").first { $0.contains("MISSING  \(check) ") })
         #expect(line.contains(what))
-        #expect(ended.out.contains("missing; fix with: ") && ended.out.contains(remedy), "\(ended.out)")
+        let fixes = try #require(ended.out.firstMatch(of: /missing; fix with: .*/)).0
+        #expect(fixes.ranges(of: remedy).count == 1, "\(fixes)")
+    }
+
+    @Test(arguments: ["doctor", "up"])
+    func `without a choice of profile, both ways on are named`(command: String) async throws {
+        var program = try Program()
+        try program.write(["Package.swift": ""])
+        try FileManager.default.createDirectory(
+            atPath: "\(program.ownCheckout)/Fixtures", withIntermediateDirectories: true)
+        try FileManager.default.copyItem(
+            atPath: "\(Program.checkout)/Fixtures/lab", toPath: "\(program.ownCheckout)/Fixtures/lab")
+        program.folder = program.ownCheckout
+        for isChosen in [false, true] {
+            if isChosen { try program.write([".drill-profile": "lab\n"]) }
+            let ended = try await program.run([command])
+            let printed = ended.out + ended.err
+            #expect(
+                printed.contains("make setup") && printed.contains("make first-drill") != isChosen, "\(ended)"
+            )
+        }
     }
 
     @Test func theReportSaysWhereABuildStoppedAndHoldsNoSecret() async throws {

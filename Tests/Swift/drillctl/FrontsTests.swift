@@ -55,7 +55,7 @@ struct FrontsTests {
         #expect(throws: DrillError.self) { try titles(ofMake(variables)) }
     }
 
-    @Test func `the filter Longhorn chooses each drill of the example, and each has a suite`() throws {
+    @Test func `the example's filter chooses each of its drills, and each has a suite`() throws {
         let example = checkout.project(ofProfile: "k3s-longhorn")
         let profile = try example.profile(named: "k3s-longhorn", environment: [:])
         let selection = try Selection(
@@ -66,7 +66,7 @@ struct FrontsTests {
         #expect(example.stateFolder == checkout.path)
     }
 
-    @Test func `the filter Longhorn names its profile if another is chosen`() {
+    @Test func `the example's filter names its profile if another is chosen`() {
         let error = #expect(throws: DrillError.self) { try ofMake(["FILTER": "Longhorn"]) }
         #expect(error?.description.contains("drillctl use k3s-longhorn") == true)
     }

@@ -2,6 +2,15 @@ import Foundation
 import Machines
 
 extension Checkout {
+    package static let offerOfCluster =
+        "run `make first-drill`, which sets up and chooses the quicker profile `cluster`"
+
+    /// Whether this is a clone in which neither DRILL_PROFILE nor `drillctl use` has chosen a profile.
+    package var lacksChoiceOfProfile: Bool {
+        kind == .sources && Settings.current.profile == nil
+            && !FileManager.default.fileExists(atPath: "\(stateFolder)/.drill-profile")
+    }
+
     /// The folder with `bao`, also named `vault`, which no Debian package provides and `make setup` puts into the
     /// cache.
     ///
@@ -18,10 +27,11 @@ extension Checkout {
         let folder = "\(cache.root)/tools/openbao-\(version)\(foreign)"
         for program in ["bao", "vault"]
         where !FileManager.default.isExecutableFile(atPath: "\(folder)/\(program)") {
+            let setUp = "run `make setup\(foreign.isEmpty ? "" : " ARM64=1")`"
             throw DrillError(
                 "profile `lab` is not set up: the program `\(program)` is missing",
                 lastSeen: "looked in \(folder)",
-                next: "run `make setup\(foreign.isEmpty ? "" : " ARM64=1")`")
+                next: lacksChoiceOfProfile ? "\(Self.offerOfCluster), or \(setUp) for `lab`" : setUp)
         }
         return folder
     }

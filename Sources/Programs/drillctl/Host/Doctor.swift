@@ -36,6 +36,9 @@ struct Doctor: AsyncParsableCommand {
             return await HostReport.check(for: environment)
         }
         print(json ? try Self.json(found) : Self.text(found))
+        if !found.isGood, !json, choice.profile == nil, environment?.checkout.lacksChoiceOfProfile == true {
+            print("No profile is chosen, so this is for `lab`. You can instead \(Checkout.offerOfCluster).")
+        }
         if report {
             let lab =
                 environment.map { "profile \($0.profile.name) on \($0.provider.name)" } ?? "no project here"

@@ -25,7 +25,7 @@ import Testing
         return try #require(reading)
     }
 
-    @Test func aPowerCutKeepsWhatWasFlushedAndNothingElse() async throws {
+    @Test func cuttingThePowerKeepsWhatWasFlushedAndNothingElse() async throws {
         let reading = try await reading()
         #expect(reading.isOfAPowerCut, "\(reading)")
     }

@@ -78,6 +78,8 @@ struct Program {
             "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOME": scratch, "DRILL_RUNS": "\(scratch)/r",
             "DRILL_CACHE": "\(scratch)/cache", "DRILL_EVIDENCE": "\(scratch)/evidence", "COLUMNS": "80",
         ]
+        // The real checkout may have a choice of `drillctl use`, which must not change what a test sees.
+        if folder == nil, environment["DRILL_ROOT"] == nil { variables["DRILL_PROFILE"] = "lab" }
         variables.merge(environment) { $1 }
         let command = wrapper + [path] + arguments
         let ended = try await Subprocess.run(

@@ -56,13 +56,13 @@ private func health(of state: LonghornState, keys: String = "") throws -> String
     try probe(keys: keys).judge(state)
 }
 
-struct LonghornStateTests {
+struct VolumeStateTests {
     @Test func aHealthyVolumeIsNamedByItsClaim() throws {
         #expect(try health(of: state()) == "healthy: shop/data with 2 replicas")
         #expect(try health(of: state(), keys: ", volumes: pvc-1") == "healthy: pvc-1 with 2 replicas")
     }
 
-    @Test func objectsFromBeforeAPowerCutAreNotHealthy() async throws {
+    @Test func objectsFromBeforeThePowerWasCutAreNotHealthy() async throws {
         func health(_ names: [String: Set<String>]) async throws -> String {
             try await probe().check(state()) { asked in
                 RunningInstances(names: names.filter { asked.contains($0.key) })
@@ -95,7 +95,7 @@ struct LonghornStateTests {
                 == ["\(volume)-e-0", "\(volume)-r-b983f1d5"])
     }
 
-    @Test func theTimeUntilLonghornFindsTheDamageIsSaid() throws {
+    @Test func theTimeUntilTheDamageIsFoundIsSaid() throws {
         let damage = try InjectedDamage(
             volume: "pvc-1", node: "pi2", address: state().replicas[0].address, block: "",
             time: Date("2026-12-26T13:18:13Z", strategy: .iso8601))

@@ -1,0 +1,101 @@
+"""What `swift test --filter NAME` selects, and what `make first-drill` chooses. No lab is started."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+TOP = Path(__file__).parents[2]
+TESTS = TOP / ".build/debug/recovery-drillsPackageTests.xctest"
+
+
+def drills(recovery_map):
+    """`drillctl map check` keeps the map's rows equal to the profiles' drills."""
+    rows = [[cell.strip() for cell in line.split("|")] for line in (TOP / recovery_map).read_text().splitlines()]
+    return {(row[1], row[3]) for row in rows if len(row) > 6 and re.fullmatch(r"[A-Z]\w+", row[3])}
+
+
+OWN = {name for _, name in drills("RECOVERY_MAP.md")}
+LONGHORN = {name for profile, name in drills("Examples/k3s-longhorn/RECOVERY_MAP.md") if profile == "k3s-longhorn"}
+SUITES = {f"Drills.{name}/" for name in OWN} | {f"Drills.Longhorn/{name}/" for name in LONGHORN}
+
+
+@pytest.fixture
+def swift_test(tmp_path):
+    """Runs the program that `swift test` runs. The cache is empty, so profile `lab` cannot start."""
+
+    def run(*options, profile="lab"):
+        environment = {"PATH": os.defpath, "HOME": str(tmp_path), "DRILL_PROFILE": profile}
+        environment |= {"DRILL_RUNS": f"{tmp_path}/runs", "DRILL_EVIDENCE": f"{tmp_path}/evidence"}
+        command = [TESTS, "--testing-library", "swift-testing", *options]
+        return subprocess.run(
+            command, cwd=TOP, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=120
+        )
+
+    return run
+
+
+def test_the_name_of_a_drill_selects_its_suite_and_no_other_drill(swift_test):
+    tests = [name for name in swift_test("--list-tests").stdout.splitlines() if name.startswith("Drills.")]
+    assert OWN and LONGHORN
+    assert [suite for suite in SUITES if not any(test.startswith(suite) for test in tests)] == []
+    for name in OWN | LONGHORN:
+        assert [test for test in tests if name in test and not re.search(rf"[./]{name}/", test)] == []
+
+
+def test_the_name_of_a_drill_runs_no_other_test(swift_test, tmp_path):
+    stream = tmp_path / "events.jsonl"
+    names = "|".join(OWN | LONGHORN | {"Longhorn"})
+    swift_test("--filter", names, "--skip", r"^Drills\.", "--event-stream-output-path", stream)
+    events = [json.loads(line)["payload"] for line in stream.read_text().splitlines()]
+    assert events[-1]["kind"] == "runEnded"
+    started = [event["testID"] for event in events if event["kind"] == "testStarted"]
+    assert not started, "rename these tests, or their files:\n" + "\n".join(started)
+
+
+def test_the_filter_of_make_controls_still_begins_them(swift_test):
+    printed = swift_test("--filter", r"^Controls\..*(NodeKill)").stdout
+    assert "Suite NodeKillControls started" in printed
+    assert "profile `lab` is not set up" in printed
+
+
+@pytest.mark.parametrize("name, advice", [("Longhorn", "use k3s-longhorn"), ("TotalLoss", "DRILL_PROFILE=lab")])
+def test_a_drill_of_another_profile_is_one_error_and_nothing_passes(swift_test, name, advice):
+    ended = swift_test("--filter", name, profile="cluster")
+    assert ended.returncode == 1
+    assert ended.stdout.count(advice) == 1
+    assert "skipped" in ended.stdout
+    assert "passed" not in ended.stdout
+
+
+def test_without_a_lab_one_case_fails_and_no_suite_passes(swift_test):
+    ended = swift_test("--filter", "VaultSeal|NodeKill")
+    assert ended.returncode != 0
+    assert ended.stdout.count("is not set up") == 1
+    assert "Suite Longhorn skipped" in ended.stdout
+    assert re.findall(r"Suite \w+ passed", ended.stdout) == []
+
+
+@pytest.mark.parametrize(
+    "saved, options, drilled, saved_then",
+    [("", [], "cluster", "cluster\n"), ("lab\n", [], "lab", "lab\n"), ("", ["PROFILE=lab"], "lab", "")],
+)
+def test_the_first_drill_chooses_cluster_unless_there_is_a_choice(tmp_path, saved, options, drilled, saved_then):
+    shutil.copy(TOP / "Makefile", tmp_path)
+    (tmp_path / "Scripts").mkdir()
+    for name in "setup", "build", "drill":
+        script = tmp_path / f"Scripts/{name}.sh"
+        script.write_text(f'#!/bin/sh\necho {name} "$FILTER" "${{DRILL_PROFILE:-$(cat .drill-profile)}}"\n')
+        script.chmod(0o755)
+    choice = tmp_path / ".drill-profile"
+    if saved:
+        choice.write_text(saved)
+    command = ["make", "first-drill", *options]
+    said, *steps = subprocess.check_output(command, cwd=tmp_path, env={"PATH": os.defpath}, text=True).splitlines()
+    assert f"profile {drilled}" in said
+    assert steps == [f"{name} VaultSeal {drilled}" for name in ("setup", "build", "drill")]
+    assert (choice.read_text() if choice.exists() else "") == saved_then
