@@ -88,7 +88,7 @@ def stop_next_base(printed: str) -> None:
 
 
 def first_command(commit: str) -> list[float]:
-    """The README's first command, in a new clone and with an empty cache."""
+    """What `make first-drill` runs, in a new clone and with an empty cache. Older releases lack that target."""
     with tempfile.TemporaryDirectory(dir="/var/tmp") as scratch:
         # The later measurements need the release's program.
         folder = Path(scratch, "clone") if commit == "HEAD" else folder_of(commit)
