@@ -190,6 +190,10 @@ struct ChangeRun: Sendable {
         try await run(Ask(base: answers, isEarly: true), RunJobs(jobs: jobs))
         if watchesPodsLater { try await run(KeepRunning(change: change, scope: .pods)) }
         try await run(RebootOrSurvey(change: change), Ask(base: answers))
+        guard let behindLogins = base.behindLogins else { return }
+        // The base would have to be asked after the restore, where a link could delete what the change must keep.
+        guard restore == nil else { return await checks.note("The `logins` are not tried with --after.") }
+        try await run(Ask(behindLogins: behindLogins))
     }
 
     /// Returns the phases that take the survey with which the lab is later compared.

@@ -14,7 +14,7 @@ public import StrictYAML
         "schema", "root", "provider", "needs", "production", "machines", "image", "tools", "downloads",
         "ansible", "base", "gitops", "buckets",
         "provision", "afterBoot", "operator", "runbook", "probes", "settle", "baseline", "stores", "drills",
-        "gates", "changes", "logs", "data",
+        "gates", "changes", "logs", "data", "logins",
     ]
 
     /// The schema, which decides how the manifest is read and how its drills are judged.
@@ -69,6 +69,8 @@ public import StrictYAML
     public let baseline: [YAMLMapping.Entry]
     /// The folders whose files a recovery must leave as they were, by machine; volumes need not be named.
     package let dataFolders: [String: [String]]
+    /// The users as whom the questions log in to the lab's sites.
+    package let logins: [Login]
     /// The stores that clients write to.
     public let stores: [YAMLMapping.Entry]
     /// The drills, in the file's order.
@@ -151,6 +153,7 @@ public import StrictYAML
                 .map { try $0.string(matching: /\/.+/, "an absolute path, such as /srv/photos") }
         }
         baseline = try keys["baseline"]?.entries() ?? []
+        logins = try Login.all(in: keys["logins"])
         stores = try keys["stores"]?.entries() ?? []
         let storeNames = stores.map(\.key)
         drills = try (keys["drills"]?.entries() ?? []).map { try DrillEntry($0, stores: storeNames) }

@@ -70,6 +70,15 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
         return later
     }
 
+    /// A copy that suggests no entry of `--may-differ`.
+    var withoutEntries: Self {
+        guard explanation.next?.contains("--may-differ") == true else { return self }
+        var plain = self
+        plain.explanation.next =
+            "Correct the change. No entry is suggested, since several checks have failed."
+        return plain
+    }
+
     /// A copy without the lab's output, which could quote production's data from a real backup.
     package var withheld: Self {
         let generalReason =

@@ -10,8 +10,9 @@ package enum Ruling {
     /// The checks that run on every case, in the order in which the verdict lists them.
     private static var checks: [any Check.Type] {
         [
-            HealthCheck.self, WorkloadCheck.self, ServicesCheck.self, OutageCheck.self, DataCheck.self,
-            AnswersCheck.self, JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self,
+            HealthCheck.self, WorkloadCheck.self, ServicesCheck.self, OutageCheck.self, RefusalCheck.self,
+            DataCheck.self, AnswersCheck.self, JobsCheck.self, LoginCheck.self, BootCheck.self,
+            CompletenessCheck.self,
             IgnoredCheck.self,
         ]
     }
@@ -110,10 +111,22 @@ package enum Ruling {
     private static func commonObjections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection]
     {
         let unranked = runChecks(on: judged, filling: &verdict)
-        let objections = ranked(unranked, in: judged)
-        if let advice = judged.summary?.advice(on: objections.gravest?.cause) { verdict.advise(advice) }
+        var objections = ranked(unranked, in: judged)
+        if judged.isChange, failsInSeveralWays(objections) {
+            objections = objections.map(\.withoutEntries)
+        } else if let advice = judged.summary?.advice(on: objections.gravest?.cause) {
+            verdict.advise(advice)
+        }
         guard judged.record.mayQuoteBackup else { return objections }
         return withheld(objections, of: judged, filling: &verdict)
+    }
+
+    /// One failure may be the cause of the other, so no entry of `--may-differ` is suggested for either.
+    private static func failsInSeveralWays(_ objections: [Objection]) -> Bool {
+        // Data that is dropped on purpose is no longer saved either, and one advice has the entries for both.
+        let failures = objections.filter { $0.result == .failed }
+        let ofData = failures.count { [.survey, .backup].contains($0.cause) }
+        return min(ofData, 1) + failures.count - ofData > 1
     }
 
     /// A case can fail a second time, because it continues after it finds a difference between the surveys.

@@ -8,11 +8,16 @@ package struct Answer: Codable, Sendable, Equatable {
         case route
         /// The value of a key in a service's settings.
         case key
+        /// A container's variable that has a generated key or a value of Vault.
+        case variable
         /// The databases that a service has open.
         case database
         /// Whether a service may read or write its data.
         case access
-        case port, certificate, page
+        case port, certificate
+        /// Whether an entry of the manifest's `logins` gets a session.
+        case login
+        case page
         /// Whether a name server knows a name.
         case name
         /// Whether a mail server accepts a recipient.
@@ -21,6 +26,8 @@ package struct Answer: Codable, Sendable, Equatable {
         case role, paths
         /// An error in a service's log.
         case error
+        /// A statement that a database server has refused for a missing right.
+        case refusal
         /// A UDP port that listens; it is only listed, and never queried.
         case udp
     }
@@ -44,6 +51,8 @@ package struct Answer: Codable, Sendable, Equatable {
     /// The answer for people, such as `status 500`.
     var said = ""
     /// Whether the port is in use, the page is linked or routed, the key was generated, or the error is repeated.
+    ///
+    /// For a variable, it says whether the container has the image that it had in the base.
     var matters = true
     /// The parts of an answer that is a list, such as the rights of a role or the digests of a key.
     var grants: Set<String> = []
@@ -58,6 +67,10 @@ package struct Answer: Codable, Sendable, Equatable {
     var earlierGuards: Set<String>?
     /// The service accounts that may log in with a role, as `NAMESPACE/NAME`, where `*` is any text.
     var accounts: Set<String>?
+    /// For each table whose values a page shows, the number of those rows.
+    var shows: [String: Int]?
+    /// How a page asks for a login, or how a login was passed: `form`, `basic` or `other`.
+    var login: String?
 
     /// The answer's name in messages and in `mayDiffer`, such as `office: port 80`.
     package var label: String { "\(place): \(name)" }
@@ -69,6 +82,9 @@ package struct Answer: Codable, Sendable, Equatable {
 
     /// Whether this is a page that a visitor can use, perhaps after a login.
     var isServedPage: Bool { kind == .page && [.works, .login].contains(outcome) }
+
+    /// The scheme, the host and the port of a page or a login.
+    var site: Substring? { name.firstMatch(of: /https?:\/\/[^\/]+/)?.output }
 
     /// The key for comparing answers: the label, plus the message for an error, since a log may have many.
     var id: String { kind == .error ? "\(label): \(said)" : label }
@@ -98,6 +114,23 @@ package struct Answers: Codable, Sendable {
     /// Whether this round has an answer to the same question, or the same error in a log.
     package func has(_ answer: Answer) -> Bool { all.contains { $0.id == answer.id } }
 
+    /// The statements that a server has refused during this round.
+    package var refusals: [(place: String, message: String, statement: String)] {
+        all.filter { $0.kind == .refusal }.map {
+            ($0.place, String($0.name.trimmingPrefix("refusal ")), $0.said)
+        }
+    }
+
+    /// One sentence for each login that has failed, with what was seen.
+    package var failedLogins: [String] {
+        all.filter { $0.kind == .login && $0.outcome != .works }.map { "the \($0.name) gives \($0.said)" }
+    }
+
+    /// The addresses of the pages that ask for a login.
+    package var loginPages: [String] {
+        all.filter { $0.kind == .page && $0.login != nil }.map { String($0.name.trimmingPrefix("page ")) }
+    }
+
     var byID: [String: Answer] { Dictionary(all.map { ($0.id, $0) }) { first, _ in first } }
 }
 
@@ -115,7 +148,8 @@ extension Answer.Kind {
         case .error: "log"
         case .route: "guarded route"
         case .udp: "UDP port"
-        case .key, .port, .certificate, .page: rawValue
+        case .refusal: "refused statement"
+        case .key, .variable, .port, .certificate, .login, .page: rawValue
         }
     }
 

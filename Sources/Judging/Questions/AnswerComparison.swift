@@ -5,7 +5,7 @@ import Foundation
 package struct AnswerComparison: Sendable {
     package private(set) var differences: [AnswerDifference] = []
     /// The questions that the base has answered, and that could not be asked now.
-    package let unasked: [Answers.Unasked]
+    package private(set) var unasked: [Answers.Unasked]
 
     private let earlier: [String: Answer]
     private let later: [String: Answer]
@@ -27,6 +27,13 @@ package struct AnswerComparison: Sendable {
         differences = Answer.Kind.allCases.flatMap { kind in all.filter { $0.answer.kind == kind } }
     }
 
+    /// Adds the comparison of another part of the same round, such as the one behind the logins.
+    package mutating func add(_ other: AnswerComparison) {
+        let known = Set(differences.map(\.sentence))
+        differences += other.differences.filter { !known.contains($0.sentence) }
+        unasked += other.unasked
+    }
+
     private func differences(from old: Answer, to new: Answer) -> [AnswerDifference] {
         let isLost = old.outcome == .works && new.outcome != .works
         let contrast = "gave \(old.said), and now gives \(new.said)"
@@ -42,7 +49,13 @@ package struct AnswerComparison: Sendable {
             if old.isRouted == true, new.isRouted != true, new.outcome == .missing, new.matters {
                 return [.init(.lost, new, "\(contrast), since no route takes it")]
             }
-            return weight(ofPage: new, after: old).map { [.init($0, new, contrast)] } ?? []
+            return weight(ofPage: new, after: old).map { [.init($0, new, contrast)] }
+                ?? missingRows(from: old, to: new)
+        case .login where isLost:
+            return [.init(.lost, new, "no longer works: it gives \(new.said)")]
+        case .variable where isLost:
+            let remark = new.matters ? "" : ", which its new image may read under another name"
+            return [.init(new.matters ? .lost : .warning, new, "no longer has \(new.said)\(remark)")]
         case .certificate where isLost && isBehindOpenPort(new):
             return [.init(.lost, new, "is no longer accepted: \(new.said)")]
         case .name where isLost, .recipient where isLost:
@@ -90,6 +103,18 @@ package struct AnswerComparison: Sendable {
         default:
             return []
         }
+    }
+
+    /// An app may give its errors with status 200, so a page must still show the tables that it showed.
+    private func missingRows(from old: Answer, to new: Answer) -> [AnswerDifference] {
+        guard old.outcome == .works, new.outcome == .works, let now = new.shows else { return [] }
+        let lost = (old.shows ?? [:]).filter { now[$0.key] == nil }.sorted {
+            ($1.value, $0.key) < ($0.value, $1.key)
+        }
+        guard !lost.isEmpty else { return [] }
+        let rows = lost.map { "\($0.value.counting("row")) of `\($0.key)`" }.inWords
+        let redirect = new.said != old.said ? ": it gives \(new.said)" : ""
+        return [.init(.lost, new, "showed \(rows), and shows none\(redirect)")]
     }
 
     private func lostGuards(of route: Answer) -> AnswerDifference? {

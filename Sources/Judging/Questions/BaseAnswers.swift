@@ -11,7 +11,7 @@ package struct BaseAnswers: Codable, Sendable {
     package private(set) var unasked: [Answers.Unasked]
 
     package init(_ first: Answers) {
-        steady = first.all.filter { $0.kind != .error }.sorted { $0.label < $1.label }
+        steady = first.all.filter { ![.error, .refusal].contains($0.kind) }.sorted { $0.label < $1.label }
         seen = Set(first.all.map(\.id))
         unasked = first.unasked
     }
@@ -35,7 +35,14 @@ package struct BaseAnswers: Codable, Sendable {
 
     /// Leaves out the answers that another round in the same lab has not repeated.
     package mutating func confirm(by round: Answers) {
-        let later = round.byID
+        var later = round.byID
+        // A job may use a further database during one round, which must not hide those that are always in use.
+        for (index, old) in steady.enumerated() where old.kind == .database {
+            let common = old.grants.intersection(later[old.id]?.grants ?? [])
+            guard !common.isEmpty else { continue }
+            steady[index].grants = common
+            later[old.id]?.grants = common
+        }
         func isRepeated(_ old: Answer) -> Bool {
             later[old.id]?.outcome == old.outcome && later[old.id]?.grants == old.grants
                 && later[old.id]?.otherHost == old.otherHost
@@ -44,6 +51,12 @@ package struct BaseAnswers: Codable, Sendable {
         varying += steady.filter { !isRepeated($0) && ![.database, .udp, .route].contains($0.kind) }.map(
             \.label)
         steady = steady.filter(isRepeated)
+        for index in steady.indices {
+            let old = steady[index]
+            steady[index].shows = old.shows?.filter { later[old.id]?.shows?[$0.key] != nil }
+            let dropped = (old.shows ?? [:]).keys.filter { steady[index].shows?[$0] == nil }
+            if !dropped.isEmpty { varying.append("the rows of \(dropped.sorted().inWords) on \(old.label)") }
+        }
         seen.formUnion(later.keys)
         unasked = (unasked + round.unasked).distinct
     }
@@ -57,14 +70,36 @@ package struct BaseAnswers: Codable, Sendable {
     /// Whether the log with this label has errors even in the base.
     package func hasErrors(in log: String) -> Bool { seen.contains { $0.hasPrefix("\(log): ") } }
 
+    /// Whether any round of the base has had an answer with this label.
+    package func hasSeen(_ label: String) -> Bool { seen.contains(label) }
+
+    /// The labels of the questions whose answers are compared.
+    package var labels: [String] { steady.map(\.label) }
+
+    /// Whether the pages were searched for the values of tables, which older records do not have.
+    package var hasReadPages: Bool { steady.contains { $0.shows != nil && $0.outcome == .works } }
+
+    /// For each site and each way to log in, the first page that asks for a login which `passed` does not have.
+    package func logins(notAmong passed: BaseAnswers?) -> [String] {
+        let logins = (passed?.steady ?? []).filter { $0.kind == .login }
+        var known = Set(logins.map { [$0.site, $0.login?[...]] })
+        let doors = steady.filter { $0.kind == .page && $0.login != nil }.sorted {
+            $0.name.count < $1.name.count
+        }
+        return doors.filter { known.insert([$0.site, $0.login?[...]]).inserted }
+            .map { String($0.name.trimmingPrefix("page ")) }.sorted()
+    }
+
     /// What is asked, such as `1 port, 6 pages`; empty if nothing is.
     package var summary: String {
         let counted = steady.filter { ![.paths, .udp].contains($0.kind) && $0.outcome != .silent }
         let kinds = Answer.Kind.allCases.map { kind in
             (noun: kind.noun, count: counted.count { $0.kind == kind })
         }
-        return kinds.filter { $0.count > 0 }.sorted { $0.count > $1.count }
-            .map { $0.count.counting($0.noun) }.joined(separator: ", ")
+        let withData = counted.count { $0.shows?.isEmpty == false }
+        return kinds.filter { $0.count > 0 }.sorted { $0.count > $1.count }.map { noun, count in
+            count.counting(noun) + (noun == "page" && withData > 0 ? " (\(withData) with old data)" : "")
+        }.joined(separator: ", ")
     }
 
     /// The services that accept a connection but were asked nothing else, such as `dovecot on post (143, 993)`.

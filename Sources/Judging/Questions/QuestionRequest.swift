@@ -12,6 +12,25 @@ package struct QuestionRequest: Encodable, Sendable {
         case clients
         /// Each machine asks the questions that its own services would.
         case insiders
+        /// The operator's side logs in, and asks for the pages there; this takes the place of `clients`.
+        case sessions
+        /// The operator's side looks for logins; this step belongs to no round.
+        case doors
+
+        package var isOnMachines: Bool { self == .overview || self == .insiders }
+    }
+
+    /// An entry of the manifest's `logins`.
+    package struct Account: Encodable, Sendable {
+        let url: String
+        let user: String
+        let password: String
+
+        package init(url: String, user: String, password: String) {
+            self.url = url
+            self.user = user
+            self.password = password
+        }
     }
 
     /// What the command prints; Swift only passes `chosen` and `view` back to Python.
@@ -40,13 +59,18 @@ package struct QuestionRequest: Encodable, Sendable {
     package var urls: [String] = []
     /// Pairs of a user and a database, which a stranger may try.
     package var logins: [[String]] = []
+    package var isBehindLogins = false
+    /// The logins for the step `sessions`.
+    package var accounts: [Account] = []
+    /// The values that a page may show.
+    package var tables: [TableValues] = []
     /// The data on this machine, for the first round.
     package var files: [ServiceFile] = []
     /// Vault's address, if no environment variable gives it.
     package var vault: String?
     /// The folders in Vault that the ledger's clients write to.
     package var ownSecrets: [String] = []
-    /// Whether to ask for the keys in settings; only a change needs this, since a drill's survey compares all settings.
+    /// Whether to ask for keys and for the clients of databases; a drill's survey compares all settings instead.
     package var asksForKeys = false
     /// For how long the lab has been healthy since its change or its boot; nil in the base.
     package var secondsHealthy: Double?
@@ -78,13 +102,23 @@ package struct Questionnaire: Codable, Sendable {
     /// The questions that were chosen for each step and place, keyed like `overview on pi1`.
     private var chosen: [String: String] = [:]
     package let logins: [[String]]
+    /// Whether these are the questions behind the manifest's `logins`.
+    package let isBehindLogins: Bool
+    package private(set) var tables: [TableValues]
 
     /// Starts a questionnaire; a stranger tries each database with each role, first with the role of the same name.
-    package init(for survey: LabSurvey) {
+    package init(for survey: LabSurvey, isBehindLogins: Bool = false) {
+        self.isBehindLogins = isBehindLogins
+        tables = TableValues.all(in: survey)
         let databases = Set(survey.items(.database).compactMap { $0.about["database"] }).sorted()
         let roles = Set(survey.items(.role).map { role in String(role.name.prefix { !" @".contains($0) }) })
             .sorted()
         logins = databases.map { [$0, $0] } + roles.flatMap { role in databases.map { [role, $0] } }
+    }
+
+    /// Lets a page show the values that a later survey has found, such as newer rows, in place of the old ones.
+    package mutating func addValues(of survey: LabSurvey) {
+        tables += TableValues.all(in: survey).filter { !tables.contains($0) }
     }
 
     package subscript(step: QuestionRequest.Step, place: String) -> String? {

@@ -13,7 +13,7 @@ package struct Declarations: Sendable {
     /// The patterns that match an item's label, or the label of a database or a folder that contains the item.
     func covering(_ item: LabSurvey.Item) -> [String] {
         patterns.filter { pattern in
-            if Self.matches(pattern, item.label) { return true }
+            if Self.matches(pattern, item.label) || pattern == item.id { return true }
             if let parentID = item.parentID, Self.matches(pattern, parentID) { return true }
             // The pattern `app: folder /srv` also covers all files and folders below /srv.
             return item.kind.isInFolder && Self.matches("\(pattern)/*", "\(item.place): folder \(item.name)")
@@ -27,7 +27,7 @@ package struct Declarations: Sendable {
             // The pattern `app: *` must not match the label `app: only mode of folder /srv`.
             // So the word `only` must be in both the pattern and the label, or in neither.
             let hasSameForm = pattern.contains(": only ") == label.contains(": only ")
-            return hasSameForm && Self.matches(pattern, label)
+            return (hasSameForm && Self.matches(pattern, label)) || pattern == item.namingParent(label)
         }
     }
 
@@ -39,6 +39,9 @@ package struct Declarations: Sendable {
 }
 
 extension LabSurvey.Item {
+    /// Narrows a label to this item, as in `db: column users.fax in database shop`.
+    func namingParent(_ label: String) -> String { within.isEmpty ? label : "\(label) in \(within)" }
+
     /// Returns the label of one aspect, such as `db: column users.seen` or `app: only mode of folder /srv/album`.
     func label(of aspect: Aspect) -> String {
         if case .column(let column) = aspect { return "\(place): column \(name).\(column)" }

@@ -60,6 +60,10 @@ package enum ItemChange: Sendable, Equatable {
     /// The data is still stored, but a workload no longer sees it; `words` say what is hidden.
     case hidden(from: String, words: String)
     case unprotected(Protection.Lapse)
+    /// So many rows have come back the same but for their generated ids.
+    case newIDs(Int)
+    /// So many rows still have, in one column, the ids that rows of another table had before the change.
+    case stalePointers(Int, column: String, to: String)
 
     /// Describes a missing item as the user would notice it.
     ///
@@ -78,6 +82,8 @@ package enum ItemChange: Sendable, Equatable {
         case .gone, .lostFiles, .secondPrimary, .leftBehind: .existence
         case .unprotected(let lapse): .part(lapse.aspect)
         case .hidden(let workload, _): .part("use by \(workload)")
+        case .newIDs: .part("ids")
+        case .stalePointers(_, let column, _): .part("targets of \(column)")
         case .lostColumn(let name, _): .column(name)
         case .lostState(let state): .state(state.rawValue)
         case .fewer, .otherRows: .rows
@@ -104,10 +110,10 @@ package enum ItemChange: Sendable, Equatable {
             .hidden:
             .loss
         case .otherRows(_, _, []), .otherFact("size", _, "0"): .damage
-        case .lostState, .lostPart, .repeated, .behind, .secondPrimary, .unprotected: .damage
+        case .lostState, .lostPart, .repeated, .behind, .secondPrimary, .unprotected, .stalePointers: .damage
         case .otherLines(_, let had, let has, _): has < had ? .loss : .damage
         case .otherRows, .otherPart, .otherFact("content", _, _), .otherFact("type", _, _): .otherContent
-        case .otherFact: .otherSetting
+        case .otherFact, .newIDs: .otherSetting
         }
     }
 
@@ -143,6 +149,9 @@ package enum ItemChange: Sendable, Equatable {
         case .lostColumn(let name, _): "no longer has column \(name)"
         case .leftBehind(let words), .hidden(_, let words): words
         case .unprotected(let lapse): lapse.words
+        case .newIDs(let count): "\(members(count)) came back with \(count == 1 ? "a new id" : "new ids")"
+        case .stalePointers(let count, let column, let table):
+            "in \(members(count)), \(column) now points to another row of \(table), or to none"
         case .lostPart(let name): "no longer has \(name)"
         case .otherPart(let name): "has \(name), but not as it was"
         case .secondPrimary(let others):

@@ -14,6 +14,8 @@ extension SurveyComparison {
         case renamed
         /// The files of a machine could not be read, for this reason.
         case unknown(String)
+        /// Rows have new ids, and these columns may have their old ids.
+        case pointers([String])
 
         var words: String {
             switch self {
@@ -22,6 +24,8 @@ extension SurveyComparison {
             case .rewritten:
                 "was destroyed or changed, and it cannot be compared, since its program rewrites it"
             case .masked(let masked): "was destroyed or changed, and \(masked.words)"
+            case .pointers(let columns):
+                "and it cannot be told whether these point to them: \(columns.inWords)"
             case .renamed: "has another name now, and it is not known whether its program finds it"
             case .unknown(let reason):
                 "has files that could not be read, so it is not known what was destroyed: \(reason)"

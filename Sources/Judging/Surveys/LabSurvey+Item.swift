@@ -159,6 +159,10 @@ extension LabSurvey {
         var columnIDs: [String]?
         /// The columns that allow no NULL and have no default, so that each insert must fill them.
         var requiredColumns: [String]?
+        /// For a table, its generated id and its foreign keys.
+        var keys: TableKeys?
+        /// For a database server, each error for a missing right in its log, with the beginning of the statement.
+        package var refusals: [String: String]?
         /// For a partition, the names of its parent tables, with the topmost table last.
         var partitionOf: [String]?
         /// The columns that were dropped or moved to another table.
@@ -245,7 +249,7 @@ extension LabSurvey.Item: Codable {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
         case trace, server, doubt, isWhole, looksLike, isExtra, extras, lines, isJSON, packageFiles, worth
         case columnIDs, requiredColumns, partitionOf, namedFolders, words, packages, settings, certificates
-        case plainValues, isCopy
+        case plainValues, isCopy, keys, refusals
     }
 
     /// Decodes an item, with defaults for the empty values that the readers leave out.
@@ -284,6 +288,8 @@ extension LabSurvey.Item: Codable {
         packages = try value(.packages)
         plainValues = try value(.plainValues)
         isCopy = try value(.isCopy)
+        self.keys = try value(.keys)
+        refusals = try value(.refusals)
         worth = try value(.worth) ?? .data
         isWhole = try value(.isWhole) ?? false
         isExtra = try value(.isExtra) ?? false

@@ -7,11 +7,13 @@ import connections
 import dns
 import keys
 import mysql_login
+import pages
 import postgres_login
 import protocols
 import redis_login
 import smtp
 import traefik_guards
+import variables
 import vault_roles
 import web
 import web_sites
@@ -75,7 +77,7 @@ def ask(asking: Asking) -> None:
 
     in_parallel(ask_port, spoken)
     with asking.trying("page"):
-        web.ask(asking, entrances, routed)
+        pages.ask(asking, entrances, routed)
     with asking.trying("route"):
         traefik_guards.ask(asking, spoken)
     with asking.trying("certificate"):
@@ -84,3 +86,6 @@ def ask(asking: Asking) -> None:
         vault_roles.ask(asking)
     with asking.trying("key"):
         keys.ask(asking)
+    if asking.request["asksForKeys"]:
+        with asking.trying("variable"):
+            variables.ask(asking)

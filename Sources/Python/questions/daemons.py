@@ -7,7 +7,7 @@ import os
 import re
 import subprocess
 
-from place import POD_UID, Place, pod_of
+from place import POD_UID, Json, Place, pod_of
 from processes import Process
 
 UNIT = re.compile(r"/system\.slice/(?:\S+\.slice/)*([^/\n]+)\.service")
@@ -21,6 +21,8 @@ class Service:
         self.kind = kind
         self.name = name
         self.processes: list[Process] = []
+        # What Docker or Podman says of a container.
+        self.container: Json = {}
         # What a container mounts of its machine.
         self.mounts: list[str] = []
         # The files in which Docker or the kubelet keeps its output.
@@ -90,6 +92,7 @@ def service_of(process: Process, place: Place) -> Service | None:
         return service
     if container := place.container_of(process):
         service = Service("container", container["Name"])
+        service.container = container
         service.mounts = [mount["Source"] for mount in container["Mounts"] if mount["Source"].count("/") > 1]
         service.outputs = list(filter(None, [container.get("LogPath")]))
         return service

@@ -5,16 +5,22 @@ import connections
 import daemons
 import logs
 import open_databases
+import refused_statements
 from asking import Asking
 
 
 def ask(asking: Asking) -> None:
     services = daemons.running()
+    with asking.trying("database"):
+        open_databases.ask(asking, services)
+    if "refusals" in asking.views[asking.place]:
+        with asking.trying("refusal"):
+            refused_statements.ask(asking)
+    if asking.request.get("isBehindLogins"):
+        return
     # This forks, so it comes before any thread.
     with asking.trying("access"):
         access.ask(asking, services)
-    with asking.trying("database"):
-        open_databases.ask(asking, services)
     with asking.trying("error"):
         logs.ask(asking, services)
     with asking.trying("port"):

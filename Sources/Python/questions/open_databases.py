@@ -7,14 +7,13 @@ import stat
 from collections import defaultdict
 from collections.abc import Iterator
 
+import database_clients
 import mounts
 from asking import Asking
 from daemons import Service
 from processes import Process
 
 SQLITE = b"SQLite format 3\0"
-# PostgreSQL writes the user, the database and the client into the title of each session's process.
-SESSION = re.compile(r"postgres: (?:\S+: )?(?!walsender )(\S+) (\S+) (?:\[local\]|\S+\(\d+\))")
 # The folder of a volume is new for each pod.
 OF_A_POD = re.compile(r"^/var/lib/kubelet/pods/[^/]+/volumes/")
 
@@ -47,11 +46,14 @@ def ask(asking: Asking, services: list[Service]) -> None:
     """
     # For each client, where each of its databases is stored.
     opened: dict[str, dict[str, str]] = defaultdict(dict)
+    is_watched = database_clients.is_watching()
+    for client, databases in database_clients.used(asking).items():
+        opened[client] |= databases
     for service in services:
         for process in service.processes:
             with contextlib.suppress(OSError):
                 opened[service.name] |= {path: stored_at(process, path) for path in sqlite_files(process)}
-                if session := SESSION.match(process.read("cmdline")):
+                if not is_watched and (session := database_clients.SESSION.match(process.read("cmdline"))):
                     opened[f"user {session[1]}"][session[2]] = ""
     earlier = dict(asking.questions("databases", lambda: [pair for pair in opened.items() if pair[1]]))
     for client in opened.keys() & earlier:

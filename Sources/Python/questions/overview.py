@@ -107,11 +107,28 @@ def mailboxes() -> list[str]:
     return list(dict.fromkeys([*with_mail, *people]))
 
 
+def prepare_for_change(asking: Asking, services: list[Service]) -> None:
+    """After a recovery, the survey has compared all settings, so these questions are only for a change."""
+    import database_clients
+    import refused_statements
+    import variables
+
+    database_clients.begin(asking)
+    asking.view["addresses"] = list(database_clients.addresses(services))
+    asking.view["variables"] = variables.of_docker(services)
+    with asking.trying("refusal"):
+        asking.view["refusals"] = refused_statements.counts()
+
+
 def ask(asking: Asking) -> None:
     services = daemons.running()
+    if asking.request["asksForKeys"]:
+        prepare_for_change(asking, services)
+    if asking.request.get("isBehindLogins"):
+        return
     listening = list(sockets(services))
     name_udp_ports(asking, listening)
-    asking.view = {
+    asking.view |= {
         "listeners": listeners(asking, listening),
         "keys": keys.in_settings(services) if asking.request["asksForKeys"] else {},
         "logs": logs.sizes(services),

@@ -1,21 +1,21 @@
-"""Follows the links of each site with GET, as a visitor without a login does, and reports the statuses."""
+"""Gets one page of a site, and reads its links and its text."""
 
 import contextlib
 import http.client
+import json
+import re
 import ssl
-import time
-from collections import defaultdict
 from html.parser import HTMLParser
 from typing import NamedTuple
 from urllib.parse import quote, urljoin, urlsplit
 
-from asking import TOO_LATE, Asking, Port, in_parallel, in_words
+from asking import Asking, Port, in_words
 
-# docs/reference/changes.md states these.
-MOST_PAGES, MOST_NEW_PAGES = 40, 10
 MOST_REDIRECTS, MOST_BYTES = 5, 1 << 19
-# A site that hangs must not cost the timeout of each of its pages.
-SECONDS_OF_A_PAGE, SECONDS_OF_A_SITE = 10, 40
+SECONDS_OF_A_PAGE = 10
+READABLE = re.compile(r"html|json|text/(plain|csv)")
+# A string or a number of JSON, or a field of a plain text.
+FIELD = re.compile(r'"(?:[^"\\\n]|\\.)*"|[^",;\t\n{}\[\]]+')
 USUAL_PORTS = {"http": 80, "https": 443}
 # A proxy says with these that its app has not answered.
 NOT_UP = (502, 503, 504)
@@ -38,23 +38,70 @@ class Page(NamedTuple):
     # The other host to which it redirects.
     other_host: str | None = None
     is_routed: bool = False
+    # How it asks for a login: `form`, `basic` or `other`.
+    login: str | None = None
+    # For each table that it shows, the number of values from each column.
+    shows: dict[str, dict[str, int]] = {}
+    # The address at which its redirects have ended.
+    url: str = ""
+    text: str = ""
+    is_html: bool = False
+    sets_cookie: bool = False
+    # The links that a visitor can click, each with its text; and those whose text is a value of a table.
+    labels: tuple[tuple[str, str], ...] = ()
+    links_of_rows: tuple[str, ...] = ()
+
+
+NO_PAGE = Page("silent", "")
+
+
+class Form(NamedTuple):
+    content: bytes
+    headers: dict[str, str]
+
+
+class Visitor:
+    """One without a login, who keeps no cookie."""
+
+    def headers(self, url: str) -> dict[str, str]:
+        return {}
+
+    def receive(self, url: str, response: http.client.HTTPResponse) -> None:
+        pass
+
+
+STRANGER = Visitor()
 
 
 class Document(HTMLParser):
-    """The links of a page to its own site."""
+    """The links of a page to its own site, and its texts."""
 
-    def __init__(self, url: str, text: str) -> None:
+    def __init__(self, url: str, text: str, is_html: bool) -> None:
         super().__init__()
         self.url = self.base = url
         self.links: list[str] = []
-        self.has_login_form = False
+        self.labels: list[tuple[str, str]] = []
+        self.passwords = 0
+        # What a visitor reads; and that with the values of fields, and with the data that a script would show.
+        self.prose: list[str] = []
+        self.texts: list[str] = []
+        self.is_in_link = False
+        self.code = ""
         # The parser asserts on some broken declarations.
         with contextlib.suppress(AssertionError):
-            self.feed(text)
+            self.feed(text) if is_html else self.add_fields(text)
+
+    def add_fields(self, text: str) -> None:
+        for field in FIELD.findall(text):
+            with contextlib.suppress(ValueError):
+                self.texts.append(json.loads(field) if field[0] == '"' else field.strip(": "))
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         attributes = dict(attrs)
-        self.has_login_form |= tag == "input" and attributes.get("type") == "password"
+        self.passwords += tag == "input" and attributes.get("type") == "password"
+        self.code = tag if tag in ("script", "style") else ""
+        if tag == "input" and attributes.get("type") != "hidden":
+            self.texts.append(attributes.get("value") or "")
         if target := attributes.get("href") or attributes.get("src"):
             with contextlib.suppress(ValueError):
                 link = normal(urljoin(self.base, target.strip()))
@@ -62,6 +109,21 @@ class Document(HTMLParser):
                     self.base = link
                 elif site_of(link) == site_of(self.url):
                     self.links.append(link)
+                    self.labels += [(link, "")] * (tag in ("a", "frame", "iframe"))
+                    self.is_in_link |= tag == "a"
+
+    def handle_endtag(self, tag: str) -> None:
+        self.is_in_link &= tag != "a"
+        self.code = ""
+
+    def handle_data(self, data: str) -> None:
+        if self.code == "script" and data.lstrip().startswith(("{", "[")):
+            self.add_fields(data)
+        elif not self.code:
+            self.prose.append(data)
+            self.texts.append(data)
+            if self.is_in_link:
+                self.labels[-1] = self.labels[-1][0], f"{self.labels[-1][1]} {data}".strip()
 
 
 def normal(url: str) -> str:
@@ -81,8 +143,10 @@ def port_of(machine: str, url: str) -> Port:
     return Port(machine, parts.port or USUAL_PORTS[parts.scheme])
 
 
-def request(asking: Asking, machine: str, url: str) -> tuple[int, http.client.HTTPMessage, str]:
-    """The status, the headers, and the text if it is HTML."""
+def request(
+    asking: Asking, machine: str, url: str, visitor: Visitor = STRANGER, form: Form | None = None
+) -> tuple[int, http.client.HTTPMessage, str]:
+    """The status, the headers, and the content if it is text."""
     parts = urlsplit(url)
     with contextlib.closing(http.client.HTTPConnection(parts.netloc)) as client:
         client.sock = asking.connect(port_of(machine, url))
@@ -90,10 +154,12 @@ def request(asking: Asking, machine: str, url: str) -> tuple[int, http.client.HT
         if parts.scheme == "https":
             client.sock = ANY_CERTIFICATE.wrap_socket(client.sock, server_hostname=parts.hostname)
         headers = {"Host": parts.netloc, "Accept": "text/html,*/*", "User-Agent": "recovery-drills"}
-        client.request("GET", url.removeprefix(site_of(url)), headers=headers)
+        headers |= visitor.headers(url) | (form.headers if form else {})
+        client.request("POST" if form else "GET", url.removeprefix(site_of(url)), form and form.content, headers)
         with client.getresponse() as response:
-            is_html = "html" in response.getheader("Content-Type", "")
-            text = response.read(MOST_BYTES).decode(errors="replace") if is_html else ""
+            visitor.receive(url, response)
+            is_text = READABLE.search(response.getheader("Content-Type", ""))
+            text = response.read(MOST_BYTES).decode(errors="replace") if is_text else ""
             return response.status, response.headers, text
 
 
@@ -106,81 +172,46 @@ def outcome_of(status: int, has_login_form: bool) -> str:
     return known.get(status, "works" if status < 400 else "broken")
 
 
-def page_at(url: str, first_url: str, status: int, text: str) -> Page:
-    document = Document(url, text)
+def page_at(url: str, first_url: str, status: int, headers: http.client.HTTPMessage, text: str) -> Page:
+    is_html = "html" in headers.get("Content-Type", "")
+    document = Document(url, text, is_html)
     path = urlsplit(url).path
     target = "" if path.rstrip("/") == urlsplit(first_url).path.rstrip("/") else path
-    outcome = outcome_of(status, document.has_login_form)
-    page = Page(outcome, f"status {status}", tuple(dict.fromkeys(document.links)), document.has_login_form, target)
-    if outcome == "works" and target and page.has_login_form:
-        return page._replace(outcome="login", said="a redirect to a login")
-    return page
+    outcome = outcome_of(status, document.passwords > 0)
+    said = f"status {status}" + f" after a redirect to {target}" * bool(target)
+    if outcome == "works" and target and document.passwords:
+        outcome, said = "login", f"a redirect to a login at {target}"
+    is_basic = status == 401 and "basic" in " ".join(headers.get_all("WWW-Authenticate", [])).lower()
+    # A form with two passwords makes an account.
+    login = "basic" if is_basic else "form" if document.passwords == 1 else "other" if outcome == "login" else None
+    return Page(outcome, said, tuple(dict.fromkeys(document.links)), document.passwords > 0, target)._replace(
+        is_routed=ROUTED in headers,
+        login=login,
+        url=url,
+        text=text,
+        is_html=is_html,
+        sets_cookie="Set-Cookie" in headers,
+        labels=tuple(document.labels),
+    )
 
 
-def get(asking: Asking, machine: str, first_url: str) -> Page:
-    """Follows redirects as long as they stay with the same name."""
+def get(asking: Asking, machine: str, first_url: str, visitor: Visitor = STRANGER, form: Form | None = None) -> Page:
+    """Follows redirects as long as they stay with the same name. With a form, the first request posts it."""
     url = first_url
     for _ in range(MOST_REDIRECTS):
         try:
-            status, headers, text = request(asking, machine, url)
+            status, headers, text = request(asking, machine, url, visitor, form)
             location = headers.get("Location") if status // 100 == 3 else None
             target = normal(urljoin(url, location or ""))
         except (OSError, ValueError, http.client.HTTPException) as error:
             return Page("silent", in_words(error))
         if location is None:
-            return page_at(url, first_url, status, text)._replace(is_routed=ROUTED in headers)
+            return page_at(url, first_url, status, headers, text)
         parts = urlsplit(target)
         if parts.hostname != urlsplit(url).hostname or parts.scheme not in USUAL_PORTS:
             # A single sign-on gets the way back as a parameter.
             is_login = parts.query not in ("", urlsplit(url).query)
-            return Page("login" if is_login else "works", f"a redirect to {parts.hostname}", other_host=parts.hostname)
-        url = target
-    return Page("broken", "redirects without an end")
-
-
-def crawl(asking: Asking, machine: str, urls: list[str], most: int) -> dict[str, Page]:
-    """Gets these pages, and then those that they link to, the nearest first."""
-    deadline = time.monotonic() + SECONDS_OF_A_SITE * asking.slowdown
-
-    def get_in_time(url: str) -> Page:
-        return get(asking, machine, url) if time.monotonic() < deadline else Page("silent", TOO_LATE)
-
-    pages: dict[str, Page] = {}
-    while urls:
-        pages |= dict(zip(urls, in_parallel(get_in_time, urls, most=3), strict=True))
-        # The same page in another order or language would crowd out the others.
-        asked = {url.partition("?")[0] for url in pages}
-        links = dict.fromkeys(link for page in pages.values() for link in page.links if link not in pages)
-        new_paths = {link.partition("?")[0]: link for link in links if link.partition("?")[0] not in asked}
-        urls = list(new_paths.values() or links)[: max(0, most - len(pages))]
-    return pages
-
-
-def is_still_closed(page: Page, earlier: Page | None) -> bool:
-    """A new release may show its login in place of a redirect, or draw the form with a script."""
-    if not earlier or earlier.outcome not in ("login", "refused") or page.outcome != "works":
-        return False
-    return page.has_login_form or page.target == earlier.target != ""
-
-
-def ask_site(asking: Asking, machine: str, site: str, entrances: list[str], routed: list[str]) -> None:
-    topic = f"pages of {site}"
-    earlier = {url: Page(*page) for url, page in asking.chosen.get(topic, [])}
-    most = MOST_PAGES if asking.is_first else len(earlier) + MOST_NEW_PAGES
-    pages = crawl(asking, machine, list(earlier) or entrances, most)
-    asking.questions(topic, lambda: [(url, page._replace(links=())) for url, page in pages.items()])
-    # An error page may link to itself.
-    linked = {link for page in pages.values() if page.outcome in ("works", "login") for link in page.links}
-    for url, page in pages.items():
-        outcome = "login" if is_still_closed(page, earlier.get(url)) else page.outcome
-        is_expected = url in linked or url in routed or url == f"{site}/"
-        more = {"matters": is_expected, "otherHost": page.other_host, "isRouted": page.is_routed or None}
-        asking.answer("page", port_of(machine, url), f"page {url}", outcome, page.said, **more)
-
-
-def ask(asking: Asking, entrances: list[tuple[str, str]], routed: list[str]) -> None:
-    sites = defaultdict(list)
-    for machine, url in entrances:
-        if machine in asking.views:
-            sites[machine, site_of(url)].append(url)
-    in_parallel(lambda site: ask_site(asking, site[0], site[1], sites[site], routed), sites, most=8)
+            page = Page("login" if is_login else "works", f"a redirect to {parts.hostname}", other_host=parts.hostname)
+            return page._replace(login="other" if is_login else None)
+        url, form = target, None
+    return Page("broken", f"redirects without an end, the last one to {urlsplit(url).path}")

@@ -27,6 +27,12 @@ CATALOG = f"""USE information_schema; /*!80003 SET SESSION information_schema_st
         WHERE table_schema {OWN} ORDER BY ordinal_position;
     SELECT 'required', table_schema, table_name, column_name FROM columns WHERE table_schema {OWN}
         AND is_nullable = 'NO' AND column_default IS NULL AND extra = '' AND data_type <> 'enum';
+    SELECT 'id', table_schema, table_name, column_name FROM columns
+        WHERE table_schema {OWN} AND extra LIKE '%auto_increment%';
+    SELECT 'time', table_schema, table_name, column_name FROM columns
+        WHERE table_schema {OWN} AND data_type IN ('timestamp', 'datetime') AND column_default LIKE 'current_t%';
+    SELECT 'target', table_schema, table_name, CONCAT(column_name, '/', referenced_table_name) FROM key_column_usage
+        WHERE table_schema {OWN} AND referenced_table_schema = table_schema;
     SELECT 'next', table_schema, table_name, auto_increment FROM tables WHERE table_schema {OWN} AND auto_increment;
     SELECT 'state', table_schema, table_name, CONCAT('grants ', privilege_type, ' to ', grantee) FROM table_privileges;
     SELECT 'state', REPLACE(table_schema, CHAR(92), ''), '', CONCAT('grants ', privilege_type, ' to ', grantee)
@@ -130,9 +136,12 @@ class Server:
             raise Unreadable("Access denied: it needs a login; put root's password into /root/.my.cnf")
         raise errors[0]
 
+    @property
+    def variables(self) -> dict[str, str]:
+        return {"HOME": "/root"} | ({"MYSQL_PWD": self.password} if self.password else {})
+
     def lines(self, script: str) -> Iterator[bytes]:
-        variables = {"HOME": "/root"} | ({"MYSQL_PWD": self.password} if self.password else {})
-        return self.place.lines(self.command, f"SET sql_mode = '', time_zone = '+00:00';\n{script}", variables)
+        return self.place.lines(self.command, f"SET sql_mode = '', time_zone = '+00:00';\n{script}", self.variables)
 
     def parts(self, kind: str, schema: str, table: str) -> dict[str, str]:
         texts = defaultdict(list)
@@ -206,6 +215,9 @@ class Relation:
             add_statement(item, statement)
             if place.is_for_change:
                 item["requiredColumns"] = server.catalog["required"][self.key]
+                ids, times, targets = (server.catalog[fact][self.key] for fact in ("id", "time", "target"))
+                targets_by_column = {column: table for column, _, table in (one.partition("/") for one in targets)}
+                item["keys"] = {"id": next(iter(ids), None), "times": times, "targets": targets_by_column}
             # A dump switches them off while it loads the rows.
             add_extras(item, [] if server.catalog["disabled"][self.key] else ["uses its indexes"])
         else:
@@ -270,6 +282,7 @@ def read_server(place: Place, process: Process, item: Json) -> None:
     item["isExtra"] = False
     catalog, accounts = server.catalog, server.accounts()
     role = server.role()
+    item["about"] |= {"logs refusals": "no"} if place.is_for_change else {}
     # So few bits show a new password, and cannot help to guess one.
     place.note_role(item, role | {"logins": definition(sorted(accounts.items()))[:4]})
     add_extras(item, parts={" ".join(key): definition(facts) for key, facts in catalog["global"].items()})

@@ -10,6 +10,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 
 import archiving
 import conversions
+import refusals
 from configuration import Configuration
 from large_tables import Table
 from place import Json, Place, Unreadable, label
@@ -94,6 +95,17 @@ WITH relations AS (
         'requiredColumns', ARRAY(SELECT attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
             WHERE attrelid = c.oid AND attnum > 0 AND attnotnull AND NOT relispartition
                 AND NOT atthasdef AND typdefault IS NULL AND attidentity = '' ORDER BY attnum),
+        'keys', json_build_object(
+            'id', (SELECT attname FROM pg_attribute LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
+                WHERE attrelid = c.oid AND NOT attisdropped
+                    AND (attidentity <> '' OR pg_get_expr(adbin, adrelid) ~ '^(nextval|[\w.]*uuid\w*)\(')
+                ORDER BY attnum LIMIT 1),
+            'times', ARRAY(SELECT attname FROM pg_attribute JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
+                WHERE attrelid = c.oid AND atttypid IN ('timestamp'::regtype, 'timestamptz'::regtype)
+                    AND pg_get_expr(adbin, adrelid) ~* 'now|timestamp(\(|$)'),
+            'targets', (SELECT coalesce(json_object_agg(attname, confrelid::regclass::text), '{{}}')
+                FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND ARRAY[attnum] = conkey
+                WHERE conrelid = c.oid AND contype = 'f' AND conparentid = 0)),
         'isUnlogged', relpersistence = 'u',
         'types', ARRAY(SELECT format_type(atttypid, atttypmod) FROM pg_attribute
             WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum),
@@ -360,7 +372,8 @@ class Server:
                 keys["position"] = position((last if one["step"] > 0 else -last) - 1 + is_used)
                 keys["extras"] = ["position"] * (one["step"] < 0)
             if place.is_for_change and one["kind"] == "table":
-                keys |= {key: one[key] for key in ("columnIDs", "requiredColumns", "partitionOf") if one.get(key)}
+                described = ("columnIDs", "requiredColumns", "partitionOf", "keys")
+                keys |= {key: one[key] for key in described if one.get(key)}
                 if one.get("isUnlogged"):
                     keys["about"] = {"unlogged": "yes"}
             found.append((one, keys))
@@ -437,6 +450,10 @@ def read_server(place: Place, process: Process) -> None:
             if why := item["about"].get("archiving fails"):
                 name_unchecked(place, f"the WAL archive of {item['name']}", why)
             read_subscriptions(place, server, item, found["subscribers"])
+        if place.is_for_change:
+            refused = refusals.logged(place, process)
+            item["refusals"] = dict(reversed(refused or []))
+            item["about"] |= {"logs refusals": "no"} if refused is None else {}
         if found["isConnecting"]:
             place.survey["starting"].append(f"the standby on {place.name} does not follow its primary")
         names = [one["name"] for one in found["databases"] if one["isOpen"]]

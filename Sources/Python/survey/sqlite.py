@@ -87,6 +87,22 @@ def read_virtual(place: Place, table: Json, database: sqlite3.Connection, sql: s
     table.setdefault("extras", []).append("rows")
 
 
+def keys_of(database: sqlite3.Connection, table: str) -> Json:
+    """A TableKeys."""
+    columns = database.execute(COLUMNS, [table]).fetchall()
+    primary = [(name, kind) for name, kind, _, _, is_primary in columns if is_primary]
+    targets = database.execute('SELECT "from", "table" FROM pragma_foreign_key_list(?)', [table])
+    # A foreign key may spell its table in another case.
+    names = {name.lower(): name for (name,) in database.execute("SELECT name FROM sqlite_master")}
+    return {
+        "id": primary[0][0] if [kind for _, kind in primary] == ["INTEGER"] else None,
+        "times": [
+            name for name, _, _, default, _ in columns if re.search("(?i)current_timestamp|'now'", default or "")
+        ],
+        "targets": {column: names.get(target.lower(), target) for column, target in targets},
+    }
+
+
 def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
     kinds = dict(database.execute("SELECT name, type FROM pragma_table_list WHERE schema = 'main'"))
     statements = {}
@@ -120,6 +136,7 @@ def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
             add_statement(table, parse(statements[name]))
             if place.is_for_change:
                 table["requiredColumns"] = [column for column, *_ in database.execute(REQUIRED, [name])]
+                table["keys"] = keys_of(database, name)
 
 
 def read_file(item: Json, database: sqlite3.Connection) -> None:

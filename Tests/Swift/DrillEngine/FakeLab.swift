@@ -170,7 +170,9 @@ struct FakeLab: SurveyedSystem, Baseline {
     var manualSteps: ManualSteps { ManualSteps(in: sandbox) { _ in } }
     func operatorRoot(isDrilled: Bool) -> OperatorRoot { OperatorRoot(home: sandbox.shared) }
     func services(since seconds: Double, onlyDeaths: Bool) -> [Service] { [] }
-    func chooseQuestions(by survey: LabSurvey) throws -> (questions: Questionnaire, answers: Answers) {
+    func chooseQuestions(by survey: LabSurvey, behindLogins: Bool) throws -> (
+        questions: Questionnaire, answers: Answers
+    ) {
         throw NotYet("a fake lab has no clients")
     }
     func answers(to questions: Questionnaire, healthyFor seconds: Double?) throws -> Answers {

@@ -54,6 +54,40 @@ struct AnswerComparisonTests {
         #expect(found.map(\.weight) == [fails ? .lost : .warning])
     }
 
+    @Test(arguments: [(["invoices": 1], false), (["menus": 3], true), ([:], true)])
+    func `a page must still show some rows of each table`(shows: [String: Int], fails: Bool) {
+        var (old, new) = (answer(.page), answer(.page))
+        old.shows = ["invoices": 25]
+        new.shows = shows
+        let expected = fails ? ["showed 25 rows of `invoices`, and shows none"] : []
+        #expect(differences([old], [new]).filter(\.isFailure).map(\.detail) == expected)
+    }
+
+    @Test func `rows that the base shows only once are named, and not demanded`() {
+        var (first, second) = (answer(.page), answer(.page))
+        first.shows = ["invoices": 25, "news": 3]
+        second.shows = ["invoices": 25]
+        var base = BaseAnswers(round([first]))
+        base.confirm(by: round([second]))
+        #expect(base.varying == ["the rows of news on web: page 80"])
+        #expect(AnswerComparison(of: round([second]), with: base).differences == [])
+    }
+
+    @Test(arguments: [(true, AnswerDifference.Weight.lost), (false, .warning)])
+    func `a variable that is gone fails, unless the image is new`(
+        hasSameImage: Bool, weight: AnswerDifference.Weight
+    ) {
+        let gone = answer(.variable, .missing, matters: hasSameImage)
+        #expect(differences([answer(.variable)], [gone]).map(\.weight) == [weight])
+    }
+
+    @Test func `a database that only one round of the base uses does not hide a move`() {
+        var base = BaseAnswers(round([answer(.database, grants: ["erp", "postgres"])]))
+        base.confirm(by: round([answer(.database, grants: ["erp"])]))
+        let found = AnswerComparison(of: round([answer(.database, grants: ["other"])]), with: base)
+        #expect(found.differences.map(\.detail) == ["was erp, and is now other"])
+    }
+
     private func page(_ host: String, _ outcome: Answer.Outcome = .works, to other: String? = nil) -> Answer {
         var page = answer(.page, outcome)
         page.name = "page https://\(host)/"

@@ -94,12 +94,12 @@ struct KeptDataTests {
         #expect(findings(from: old, to: [table("t", ["id": { $0 }])], allowing: entries).count == 1)
     }
 
-    @Test func `many rewritten tables with one prefix share an entry`() {
-        let names = ["ir_a", "ir_b", "ir_c", "party"]
-        let old = names.map { table($0, ["id": { $0 }, "a": { 100 + $0 }]) }
-        let new = names.map { table($0, ["id": { $0 }, "a": { 200 + $0 }]) }
-        let entries = findings(from: old, to: new).entries
-        #expect(entries == ["box: only values of table ir_*", "box: column party.a"])
+    @Test func `the entries name only the columns that were overwritten`() {
+        let names = ["ir_a", "ir_b", "ir_c", "ir_d"]
+        let old = names.map { table($0, ["id": { $0 }, "a": { 100 + $0 }, "b": { 300 + $0 }]) }
+        let new = names.map { table($0, ["id": { $0 }, "a": { 200 + $0 }, "b": { 300 + $0 }]) }
+        let entries = findings(from: old, to: new).entries(in: LabSurvey(items: old))
+        #expect(entries == names.map { "box: column \($0).a" })
         #expect(findings(from: old, to: new, allowing: entries).isEmpty)
     }
 
@@ -112,7 +112,8 @@ struct KeptDataTests {
             return [item]
         }
         let old = counted(2_000_000, ["id"])
-        let entries = findings(from: old, to: counted(2_000_000, ["id", "note"])).entries
+        let entries = findings(from: old, to: counted(2_000_000, ["id", "note"])).entries(
+            in: LabSurvey(items: old))
         #expect(entries == ["box: only values of table t"])
         #expect(findings(from: old, to: counted(2_000_000, ["id", "note"]), allowing: entries).isEmpty)
         #expect(!findings(from: old, to: counted(1_999_999, ["id", "note"]), allowing: entries).isEmpty)
@@ -204,20 +205,37 @@ struct KeptDataTests {
         #expect(AlteredTable(from: old, to: new, beside: []).newlyRequired == ["c"])
     }
 
-    @Test func `empty tables are named although a migration has left no trace in them`() {
+    @Test func `an entry names the database if another one has a table of that name`() {
+        func both(_ shop: UInt32, _ wiki: UInt32) -> [Item] {
+            [("shop", shop), ("wiki", wiki)].flatMap { database, start in
+                var users = table("users", ["id": { $0 }, "name": { start + $0 }])
+                users.within = "database \(database)"
+                var parent = Item(.database, database, in: "box")
+                parent.server = users.server
+                return [parent, users]
+            }
+        }
+        let old = both(100, 100)
+        let entries = findings(from: old, to: both(200, 100)).entries(in: LabSurvey(items: old))
+        #expect(entries == ["box: column users.name in database shop"])
+        #expect(findings(from: old, to: both(200, 100), allowing: entries).isEmpty)
+        #expect(findings(from: old, to: both(200, 200), allowing: entries).count == 1)
+    }
+
+    @Test func `an empty table is named only if it was altered`() {
         var tables = [table("migrations", ["id": { $0 }])]
         tables += ["customers", "drill_ledger", "of large objects"].map {
             table($0, ["id": { $0 }], ids: 0..<0)
         }
         for index in tables.indices { tables[index].within = "database books" }
         let data = DataItems(in: LabSurvey(items: tables), origins: Origins())
-        func migrated(by item: Item) -> [String] {
-            EmptyTables.all(in: data, after: [Effect(.changed, item)], churn: Churn()).filter(\.isMigrated)
-                .flatMap(\.names)
+        func found(after item: Item) -> EmptyTables {
+            EmptyTables.all(in: data, after: [Effect(.changed, item)], churn: Churn())[0]
         }
-        #expect(migrated(by: tables[0]) == ["customers"])
-        #expect(migrated(by: Item(.file, "/opt/tidy.sql", in: "box")) == ["customers"])
-        #expect(migrated(by: Item(.file, "/etc/motd", in: "box")) == [])
+        #expect(found(after: tables[1]).altered == ["customers"])
+        #expect(found(after: tables[0]).altered == [] && !found(after: tables[0]).mayHideMigration)
+        #expect(found(after: Item(.file, "/opt/tidy.sql", in: "box")).mayHideMigration)
+        #expect(!found(after: Item(.file, "/etc/motd", in: "box")).isMigrated)
     }
 
     @Test func `a new column in a table without known cells leaves it unchecked`() {

@@ -57,7 +57,8 @@ public actor CaseRun {
     public func checkLedger() async throws {
         try await run(
             ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
-            Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain())
+            Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain(),
+            LogInAfterRecovery())
     }
 
     /// Runs all phases of a case.

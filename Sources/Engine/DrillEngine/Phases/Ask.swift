@@ -14,6 +14,13 @@ package struct Ask: Phase {
     package let base: Result<Specification, Objection>
     /// Whether this phase runs before the case's last survey.
     var isEarly = false
+    /// Whether `base` has the questions behind the logins, which must be the last thing that a case does to its lab.
+    private var isBehindLogins = false
+
+    package init(behindLogins base: Result<Specification, Objection>) {
+        self.base = base
+        isBehindLogins = true
+    }
 
     package init(base: Result<Specification, Objection>, isEarly: Bool = false) {
         self.base = base
@@ -31,20 +38,26 @@ package struct Ask: Phase {
         if mayDisturbLaterSurvey { return }
         // The requests are sent at most once before a reboot, and once after it.
         let isAfterBoot = record.hasRestarted
-        let hasAlreadyAsked = record.answers?.rounds.last?.isAfterBoot == isAfterBoot
+        let part: WritableKeyPath<CaseRecord, AnswersRecord?> = isBehindLogins ? \.logins : \.answers
+        let hasAlreadyAsked = record[keyPath: part]?.rounds.last?.isAfterBoot == isAfterBoot
         guard !hasAlreadyAsked else { return }
         try await record.doubtOnError(cause, "it is not known whether the lab answers as before") {
             record in
-            let base = try base.get()
-            var answersRecord = record.answers ?? AnswersRecord(base: base.answers)
+            var base = try base.get()
+            if let latest = record.survey?.readings.last?.after { base.questions.addValues(of: latest) }
+            var answersRecord = record[keyPath: part] ?? AnswersRecord(base: base.answers)
             let shouldWaitFor = ruleForWaiting(comparedWith: base, record)
             let began = lab.now
-            if answersRecord.rounds.isEmpty { lab.say("asking what clients get after \(record.subject)") }
+            if answersRecord.rounds.isEmpty {
+                lab.say(
+                    "asking what \(isBehindLogins ? "users who log in" : "clients") get after \(record.subject)"
+                )
+            }
             let answers = try await system.answers(
                 untilLike: base, healthyFor: began - healthySince, isAwaited: shouldWaitFor)
             answersRecord.rounds.append(
                 .init(answers, wait: lab.wait(since: began), isAfterBoot: isAfterBoot))
-            record.answers = answersRecord
+            record[keyPath: part] = answersRecord
         }
     }
 
@@ -58,7 +71,7 @@ package struct Ask: Phase {
         -> Bool
     {
         let allowedByUser = Declarations(patterns: record.rules?.mayDiffer ?? [])
-        let earlierRounds = record.answers?.rounds ?? []
+        let earlierRounds = isBehindLogins ? [] : record.answers?.rounds ?? []
         let knownDifferences = earlierRounds.flatMap { round in
             AnswerComparison(of: round.answers, with: base.answers).differences
         }
@@ -99,6 +112,26 @@ struct AskAfterRecovery: Phase {
             record.note(quoting: "Also, \(doubt.reason).")
         }
         record.doubts = earlierDoubts
+    }
+}
+
+/// Checks that the manifest's `logins` still work after a recovery, and that the pages behind them do.
+struct LogInAfterRecovery: Phase {
+    let cause = Verdict.Cause.answers
+
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        guard let quietRuns = lab.quietRuns, quietRuns.hasLogins, record.rules?.schema.judgesBySurvey == true
+        else { return }
+        // Another round would judge the data that a link has changed.
+        guard lab.round != .first else { return }
+        guard record.surveysData else {
+            return record.draft.noteOnce(
+                "The `logins` were not tried, since a real backup has other passwords.")
+        }
+        let base = try await Result.catchingAsUnproven {
+            try await quietRuns.specificationBehindLogins(in: .beside, say: lab.say)
+        }
+        try await Ask(behindLogins: base).run(in: lab, &record)
     }
 }
 

@@ -11,6 +11,7 @@ package struct BaseStudy: Sendable {
         var quietRuns: [QuietRun]?
         var savedByJobs: SavedData?
         var answers: Specification?
+        var behindLogins: Result<Specification, Objection>?
     }
 
     package let quietRuns: QuietRuns
@@ -42,7 +43,13 @@ package struct BaseStudy: Sendable {
             return try await quietRuns.specification(in: place, say: say)
         }
         let saved = try await savedData(known.savedByJobs, in: place)
-        return BaseMeasurements(plainRuns: plainRuns, saved: saved, specification: answers)
+        if quietRuns.hasLogins, known.behindLogins == nil {
+            known.behindLogins = try await .catchingAsUnproven {
+                try await quietRuns.specificationBehindLogins(in: place, say: say)
+            }
+        }
+        return BaseMeasurements(
+            plainRuns: plainRuns, saved: saved, specification: answers, behindLogins: known.behindLogins)
     }
 
     /// Starts a sandbox of the base, and tries to take all the measurements of `known` in that one sandbox.
@@ -86,9 +93,16 @@ package struct BaseStudy: Sendable {
         await quietRuns.keep(answers)
         known.answers = answers
 
-        // 5. Run the scheduled jobs. They come last, because they may change the lab.
+        // 5. Run the scheduled jobs. They come late, because they may change the lab.
         if !hasBootFailed, known.savedByJobs == nil {
             known.savedByJobs = try await lab.run(jobs, in: baseLab)
+        }
+
+        // 6. Log in. A link behind a login may delete anything, so this comes last.
+        if !hasBootFailed, quietRuns.hasLogins {
+            known.behindLogins = try await .catchingAsUnproven {
+                try await quietRuns.askBehindLogins(baseLab)
+            }
         }
     }
 

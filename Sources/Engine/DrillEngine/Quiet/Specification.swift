@@ -1,3 +1,5 @@
+import Basics
+import Evidence
 import Foundation
 import Judges
 import Machines
@@ -8,7 +10,7 @@ package import Surveys
 ///
 /// A question is a request such as a client would send, for example for a web page (docs/reference/changes.md).
 package struct Specification: Codable, Sendable {
-    let questions: Questionnaire
+    var questions: Questionnaire
     package private(set) var answers: BaseAnswers
     /// Whether asking the questions is known to leave the lab unchanged.
     ///
@@ -20,10 +22,13 @@ package struct Specification: Codable, Sendable {
     private(set) var mayBeChance = false
 
     /// Chooses the questions for a healthy lab, asks them twice, and keeps the answers that were the same both times.
-    package init(of system: any SurveyedSystem, surveyedAs survey: LabSurvey) async throws {
+    package init(of system: any SurveyedSystem, surveyedAs survey: LabSurvey, behindLogins: Bool = false)
+        async throws
+    {
         // The probes run first, because their connections show which ports are in use.
         _ = try await system.becomesHealthy(within: .seconds(120) * system.sandbox.provider.slowdown)
-        let firstRound = try await system.chooseQuestions(by: survey)
+        let firstRound = try await system.chooseQuestions(by: survey, behindLogins: behindLogins)
+        try firstRound.answers.requireLogins()
         questions = firstRound.questions
         answers = BaseAnswers(firstRound.answers)
         try await confirm(in: system)
@@ -38,8 +43,21 @@ package struct Specification: Codable, Sendable {
 
     mutating func confirm(in system: any SurveyedSystem) async throws {
         let round = try await system.answers(untilLike: self)
+        try round.requireLogins()
         if answers.differsByTimeout(from: round) || answers.hasTimeout { mayBeChance = true }
         answers.confirm(by: round)
+    }
+}
+
+extension Answers {
+    /// A login that fails in the healthy lab would leave all its pages unasked.
+    fileprivate func requireLogins() throws {
+        guard !failedLogins.isEmpty else { return }
+        throw Objection.unproven(
+            .answers, Explanation(failedLogins),
+            next:
+                "Correct that entry of `logins`, or create its user in a step of `provision`, and commit that."
+        )
     }
 }
 
@@ -66,20 +84,44 @@ extension QuietRuns {
         return specification
     }
 
-    func cachedSpecification() async -> Specification? {
-        let data = try? await cache.data(kind: Self.kindOfAnswers, key: keyOfAnswers())
+    /// Whether the manifest has `logins`.
+    var hasLogins: Bool { (lab as? QuietRunMaker)?.profile.abilities.logins != nil }
+
+    /// The same for the pages behind the logins, whose links may change any data.
+    func specificationBehindLogins(in place: Place, say: @Sendable (String) -> Void) async throws
+        -> Specification
+    {
+        if let cached = await cachedSpecification(behindLogins: true) { return cached }
+        guard let lab = lab as? QuietRunMaker else { throw NotYet("the lab has no checkpoint") }
+        say("asking the healthy lab what its users get after their logins")
+        return try await ScratchSandbox.with(lab.restore(in: place), of: lab.profile, askBehindLogins)
+    }
+
+    /// Nothing may be measured in this sandbox afterwards.
+    func askBehindLogins(_ scratch: ScratchSandbox) async throws -> Specification {
+        let specification = try await Specification(
+            of: scratch.system, surveyedAs: scratch.survey(), behindLogins: true)
+        await keep(specification)
+        return specification
+    }
+
+    func cachedSpecification(behindLogins: Bool = false) async -> Specification? {
+        let data = try? await cache.data(
+            kind: Self.kindOfAnswers, key: keyOfAnswers(behindLogins: behindLogins))
         return data.flatMap { try? JSONDecoder().decode(Specification.self, from: $0) }
     }
 
     func keep(_ specification: Specification) async {
         guard !specification.mayBeChance else { return }
         try? await cache.store(
-            JSONEncoder().encode(specification), kind: Self.kindOfAnswers, key: keyOfAnswers())
+            JSONEncoder().encode(specification), kind: Self.kindOfAnswers,
+            key: keyOfAnswers(behindLogins: specification.questions.isBehindLogins))
     }
 
-    private func keyOfAnswers() throws -> CacheKey {
+    private func keyOfAnswers(behindLogins: Bool) throws -> CacheKey {
         var key = try lab.key(of: plainPlan)
         for (name, source) in QuestionRequest.modules { key.add("question \(name)", string: source) }
+        if behindLogins { key.add("logins", string: (lab as? QuietRunMaker)?.profile.abilities.logins ?? "") }
         return key
     }
 

@@ -10,6 +10,8 @@ package struct ProfileAbilities: Sendable {
     package var schema: ProfileManifest.Version?
     /// The hosts outside the sandbox that the lab may reach during a drill; a name may have wildcards.
     package var hostsDuringDrills: [String] = []
+    /// The text of the manifest's `logins`, for a cache key; nil if it has none.
+    package var logins: String?
     /// The stand-ins that every verdict lists together with those of `parity.yml`.
     package var standIns: [ParityManifest.Component] = []
     /// Returns the lab's hosts, variables and programs for the check of a runbook, and builds nothing.

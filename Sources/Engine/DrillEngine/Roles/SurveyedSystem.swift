@@ -54,7 +54,11 @@ package protocol SurveyedSystem: SystemUnderTest {
     func remadeFiles(in trial: RemakeTrial) async throws -> Set<String>
 
     /// Chooses questions from a survey of the healthy lab, and returns them with the lab's answers.
-    func chooseQuestions(by survey: LabSurvey) async throws -> (questions: Questionnaire, answers: Answers)
+    ///
+    /// - Parameter behindLogins: Whether to ask only for what lies behind the manifest's `logins`.
+    func chooseQuestions(by survey: LabSurvey, behindLogins: Bool) async throws -> (
+        questions: Questionnaire, answers: Answers
+    )
     /// Sends the given requests (questions) to the lab, and returns its answers.
     ///
     /// The answers include the errors that the lab's services have logged.

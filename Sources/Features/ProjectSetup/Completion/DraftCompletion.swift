@@ -1,9 +1,11 @@
+import Basics
 import Boundary
 import DrillEngine
 import DrillManifest
 import Evidence
 import Foundation
 import JobWatching
+import LabComponents
 import LabInfrastructure
 import Machines
 import ManifestRuntime
@@ -87,6 +89,7 @@ struct DraftCompletion {
         try await addUntried(contents.firstDrills.filter { isFirst || $0.section != Runbook.noSection })
         try save()
         profile = try Self.profile(profile.name, of: project)
+        try await draftLogins()
         var trials = try SectionTrials(
             of: profile, contents, playsTime: profile.provisioningTime(by: environment().timings))
         let sections = try await openSections()
@@ -109,6 +112,29 @@ struct DraftCompletion {
         result.data = try await table(from: trials.coverage, in: environment())
         if result.written.isEmpty { result.notes.append("nothing was added") }
         return result
+    }
+
+    /// Only the user knows a password, so each entry is a comment.
+    private mutating func draftLogins() async throws {
+        let pages: [String]
+        do {
+            pages = try await profile.loginPages { [lab] words, input in
+                try await lab.output(
+                    of: LabCommand(words.map(\.asShellWord).joined(separator: " "), on: nil), input: input)
+            }
+        } catch  where !Task.isCancelled {
+            return result.notes.append("it is not known which sites ask for a login: \(error)")
+        }
+        let known = profile.manifest.logins.map(\.url)
+        let new = pages.filter {
+            !known.contains($0) && !edit.manifest.has("{url: \(YAMLText.quoted($0)), user")
+        }
+        guard !new.isEmpty else { return }
+        edit.add(commentedLogins: new)
+        try save()
+        result.notes.append(
+            "not covered: the pages behind \(new.inWords); next: complete the comment about `logins` in the manifest"
+        )
     }
 
     /// Builds the data table; a verdict counts only if its drill and its runbook section have not changed since.

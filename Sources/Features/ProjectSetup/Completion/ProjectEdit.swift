@@ -96,6 +96,18 @@ struct ProjectEdit {
         manifest = lines.joined(separator: "\n")
     }
 
+    /// Adds a comment with an entry of `logins` for each of these pages.
+    mutating func add(commentedLogins pages: [String]) {
+        let entries = pages.map { "#   - {url: \(YAMLText.quoted($0)), user: admin, password: stand-in}\n" }
+        let head =
+            "# To have the pages behind these logins checked, name a user that the lab has.\n# logins:\n"
+        if let end = manifest.firstRange(of: head)?.upperBound {
+            manifest.insert(contentsOf: entries.joined(), at: end)
+        } else {
+            manifest += (manifest.hasSuffix("\n") ? "\n" : "\n\n") + head + entries.joined()
+        }
+    }
+
     /// Adds lines to `runbook.steps`, unless it has them.
     mutating func add(stepRules lines: [String]) throws {
         if !lines.allSatisfy(manifest.has) { try add(lines, under: "steps", in: "runbook") }

@@ -28,6 +28,7 @@ extension LabFiles {
     /// The manifest keys that name no file for provisioning; all others are searched, which is safe for new keys.
     private static let otherKeys = [
         "root", "production", "runbook", "probes", "logs", "baseline", "stores", "drills", "changes",
+        "logins",
     ]
 
     /// Finds the files that rebuild the lab.

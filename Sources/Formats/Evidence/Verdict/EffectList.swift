@@ -77,7 +77,10 @@ struct EffectList {
             }
             guard similar.count > mostRewrittenTables else { return line(for: loss) }
             guard similar.first == loss else { return nil }
-            let tables = similar.compactMap(\.grouping?.rewrittenTable).sorted().joined(separator: ", ")
+            let largestFirst = similar.compactMap(\.grouping).sorted {
+                ($1.rows ?? 0, $0.rewrittenTable ?? "") < ($0.rows ?? 0, $1.rewrittenTable ?? "")
+            }
+            let tables = largestFirst.compactMap(\.rewrittenTable).joined(separator: ", ")
             let detail = "values are overwritten in \(similar.count) tables: \(tables)"
             return line(for: Effect(loss.kind, grouping.group, detail))
         }
@@ -106,7 +109,7 @@ struct EffectList {
 
     private static func lines(of group: Group) -> [Line] {
         guard let name = group.name else { return group.effects.map(line) }
-        let tables = group.database.map { [unchangedTables($0.unchanged, of: $0.tables)] } ?? []
+        let tables = group.database.map { [unchangedTables(of: $0)] } ?? []
         guard group.isSummedUp else {
             return group.effects.map(line)
                 + tables.map { Line(sign: "=", what: name, detail: $0, mustStay: true) }
@@ -121,6 +124,14 @@ struct EffectList {
             databases.map(\.unchanged).reduce(0, +), of: databases.map(\.tables).reduce(0, +))
         let names = databases.map(\.name).joined(separator: ", ")
         return [Line(sign: "=", what: names, detail: detail, mustStay: true)]
+    }
+
+    private static func unchangedTables(of database: Verdict.ChangeReport.Database) -> String {
+        let count = unchangedTables(database.unchanged, of: database.tables)
+        guard database.unchanged < database.tables, let kept = database.largestKept, !kept.isEmpty else {
+            return count
+        }
+        return "\(count), and of the largest, these keep all old values: \(kept.inWords)"
     }
 
     private static func unchangedTables(_ count: Int, of all: Int) -> String {

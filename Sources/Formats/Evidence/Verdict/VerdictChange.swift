@@ -43,8 +43,11 @@ extension Verdict {
             let count: Int
             /// The table, if the effect only overwrote values in it; absent for any other effect.
             let rewrittenTable: String?
+            /// How many rows that table had; absent before 1.9.0.
+            let rows: Int?
 
-            package init(group: String, noun: String, count: Int, rewrittenTable: String?) {
+            package init(group: String, noun: String, count: Int, rewrittenTable: String?, rows: Int? = nil) {
+                self.rows = rows
                 self.group = group
                 self.noun = noun
                 self.count = count
@@ -57,8 +60,11 @@ extension Verdict {
             let name: String
             let tables: Int
             let unchanged: Int
+            /// Those of its largest tables in which no old row is lost or overwritten; absent before 1.9.0.
+            let largestKept: [String]?
 
-            package init(name: String, tables: Int, unchanged: Int) {
+            package init(name: String, tables: Int, unchanged: Int, largestKept: [String]? = nil) {
+                self.largestKept = largestKept
                 self.name = name
                 self.tables = tables
                 self.unchanged = unchanged

@@ -14,8 +14,13 @@ struct AnswersCheck: Check {
     private let comparisons: [AnswerComparison]
 
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
-        guard let asked = judged.record.answers, !asked.rounds.isEmpty else { return CheckResult() }
-        let comparisons = asked.rounds.map { AnswerComparison(of: $0.answers, with: asked.base) }
+        guard let asked = judged.record.answers ?? judged.record.logins, !asked.rounds.isEmpty else {
+            return CheckResult()
+        }
+        var comparisons = asked.rounds.map { AnswerComparison(of: $0.answers, with: asked.base) }
+        if let logins = judged.record.logins, let round = logins.rounds.last {
+            comparisons[comparisons.count - 1].add(AnswerComparison(of: round.answers, with: logins.base))
+        }
         let check = AnswersCheck(judged: judged, asked: asked, comparisons: comparisons)
         check.fill(&verdict)
         let usedEntriesOfMayDiffer = check.differences.flatMap { $0.entries(among: judged.declarations) }
@@ -64,7 +69,9 @@ struct AnswersCheck: Check {
 
     private var success: String? {
         guard judged.record.holds else { return nil }
-        let summary = asked.base.summary
+        let behindLogins = judged.record.logins.map { "behind the logins: \($0.base.summary)" }
+        let summary = [judged.record.answers?.base.summary, behindLogins].compactMap(\.self)
+            .joined(separator: "; ")
         return summary.isEmpty
             ? "the base has nothing that could be asked" : "asked before and after: \(summary)"
     }
@@ -85,9 +92,12 @@ struct AnswersCheck: Check {
         // A busy host can explain a missing answer, but not a wrong answer.
         let areSilent = failures.allSatisfy { $0.answer.outcome == .silent }
         let firstFailedRound = failedRounds[0]
+        let isBehindLogin = !asked.base.hasSeen(first.answer.label)
+        let wait = (isBehindLogin ? judged.record.logins?.rounds.last : nil) ?? asked.rounds[firstFailedRound]
         let objection = Objection.failed(
-            .answers, Explanation(facts, next: advice(on: failures)),
-            after: areSilent ? asked.rounds[firstFailedRound].wait : nil)
+            .answers, Explanation(facts, next: advice(on: failures)), after: areSilent ? wait.wait : nil)
+        // What lies behind a login is asked only once, so it is not known when it broke.
+        if isBehindLogin, judged.record.logins != nil { return objection }
         return objection.led(by: firstFailedRound > 0 ? "after the jobs and \(judged.record.restart), " : "")
     }
 
@@ -105,16 +115,31 @@ struct AnswersCheck: Check {
         return .unproven(.answers, "what the base has answered could not be asked again: \(unasked.inWords)")
     }
 
-    /// If many requests have stopped working on one port, the whole port is suggested for `mayDiffer`.
-    private func entry(allowing failure: AnswerDifference, among failures: [AnswerDifference]) -> String {
-        let hasStoppedWorking = failure.weight == .lost
-        guard hasStoppedWorking, let port = failure.answer.portLabel else { return failure.answer.label }
-        let failuresOnPort = failures.count { $0.answer.portLabel == port }
-        return failuresOnPort > Self.maxListedAnswers ? port : failure.answer.label
+    /// Many pages of one folder share an entry, if all that the base has answered there has failed.
+    private func entries(allowing failures: [AnswerDifference]) -> [String] {
+        let failed = failures.map(\.answer.label)
+        let others = Set(bases.flatMap(\.labels)).subtracting(failed)
+        return failed.map { label in
+            guard let site = label.prefixMatch(of: /\S+ page https?:\/\/[^\/]+/) else { return label }
+            let folders = label[site.range.upperBound...].ranges(of: "/").map { label[..<$0.upperBound] }
+            let shared = folders.first { folder in !others.contains { $0.hasPrefix(folder) } }
+            guard let shared, failed.count(where: { $0.hasPrefix(shared) }) > Self.maxListedAnswers else {
+                return label
+            }
+            return "\(shared)*"
+        }.distinct
+    }
+
+    private var bases: [BaseAnswers] {
+        [judged.record.answers, judged.record.logins].compactMap { $0?.base }
     }
 
     private func advice(on failures: [AnswerDifference]) -> String {
-        let entries = failures.map { entry(allowing: $0, among: failures) }.distinct
+        let entries = entries(allowing: failures)
+        if failures.contains(where: { $0.answer.kind == .login }) {
+            return
+                "Correct \(judged.record.subject). If the password is new on purpose, write it into `logins`."
+        }
         guard judged.isChange else {
             let list = entries.map { "\"\($0)\"" }.joined(separator: ", ")
             return
@@ -179,6 +204,13 @@ struct AnswersCheck: Check {
         return .init(.changed, answer.label, difference.detail)
     }
 
+    private var tooLargeTables: [String] {
+        guard bases.contains(where: \.hasReadPages), let before = judged.record.survey?.before else {
+            return []
+        }
+        return TableValues.tooLarge(in: before)
+    }
+
     private func noteLimits(in verdict: inout Verdict) {
         // The built-in cluster's own programs say nothing about production.
         let ownUnits = judged.record.survey?.origins?.ofTheBase ?? []
@@ -188,9 +220,14 @@ struct AnswersCheck: Check {
         let limits = [
             "Only the port of these services was asked": byPort,
             "Nobody asks the UDP ports of these services": udpServices.values.joined().sorted(),
-            "These gave no answer in time, even before \(judged.record.event)": asked.base.timeouts,
-            "These answers vary by themselves, and were not compared": asked.base.varying,
-            "These could not be asked, even before \(judged.record.event)": asked.base.unasked.map(\.words),
+            "These gave no answer in time, even before \(judged.record.event)": bases.flatMap(\.timeouts),
+            "These answers vary by themselves, and were not compared": bases.flatMap(\.varying),
+            "No entry of `logins` has passed these logins, so the pages behind them were not asked":
+                asked.base.logins(notAmong: judged.record.logins?.base),
+            "These tables are too large, so it is not known which pages show them": tooLargeTables,
+            "These could not be asked, even before \(judged.record.event)": bases.flatMap(\.unasked).map(
+                \.words
+            ).distinct,
         ]
         for (words, names) in limits.sorted(by: { $0.key < $1.key }) where !names.isEmpty {
             verdict.noteOnce("\(words): \(names.inWords).")

@@ -96,7 +96,8 @@ struct ChangeSummary {
         var listed = Verdict.ChangeReport.Effect(effect)
         listed.grouping = .init(
             group: groups.name(for: effect), noun: groups.noun(for: effect), count: effect.count,
-            rewrittenTable: effect.isRewrite ? effect.item.name : nil)
+            rewrittenTable: effect.isRewrite ? effect.item.name : nil,
+            rows: effect.isRewrite ? effect.item.count : nil)
         return listed
     }
 
@@ -105,7 +106,14 @@ struct ChangeSummary {
         let tolerated = Effect.all(.lost, of: comparisons[0].tolerated)
         let summaries = groups.databases(after: findings + others + tolerated)
         if summaries.isEmpty { return nil }
-        return summaries.map { .init(name: $0.name, tables: $0.tables, unchanged: $0.unchanged) }
+        return summaries.map {
+            .init(name: $0.name, tables: $0.tables, unchanged: $0.unchanged, largestKept: $0.largestKept)
+        }
+    }
+
+    /// The labels of the servers in which the change has altered a table.
+    var serversWithAlteredTables: Set<String> {
+        Set((findings + others).map(\.item).filter { $0.kind == .table }.compactMap(\.server))
     }
 
     /// The effects without any text that could quote a real backup.
@@ -121,11 +129,14 @@ struct ChangeSummary {
         let requiredColumns = harmless.newlyRequiredColumns.map { column in
             "`\(column)` is now required and has no default. Each insert that leaves it out will fail."
         }
-        let migratedEmptyTables = emptyTables.filter(\.isMigrated).map(\.sentence)
+        let migratedEmptyTables = emptyTables.compactMap(\.warning)
+        let newTimes = harmless.columnsWithNewTimes.map { column in
+            "In the rows that came back with new ids, `\(column)` now has the time of the change."
+        }
         let backupWarnings = backups?.warnings ?? []
         let fewerReplicas = record.survey?.readings.first?.after.warningsOfFewerReplicas(than: before) ?? []
-        return toleratedLosses + requiredColumns + migratedEmptyTables + backupWarnings + forgottenFolders
-            + fewerReplicas
+        return toleratedLosses + requiredColumns + newTimes + migratedEmptyTables + backupWarnings
+            + forgottenFolders + fewerReplicas
     }
 
     private var emptyTables: [EmptyTables] {
@@ -139,8 +150,18 @@ struct ChangeSummary {
         return harmless.kept.warningsOfForgottenFolders(from: before, to: after)
     }
 
+    /// One sentence for each entry that can cover several tables, with all tables that it has excused.
+    private var excusedTables: [String] {
+        allowed.patterns.compactMap { entry in
+            let tables = comparisons.last?.tables(excusedBy: entry) ?? []
+            guard !tables.isEmpty, entry.contains(#/[*?\[]|^\S+ database\s/#) else { return nil }
+            let names = tables.map { "\($0.name) (\(($0.count ?? 0).counting("row")))" }
+            return "The entry `\(entry)` has excused \(names.joined(separator: ", "))."
+        }
+    }
+
     var notes: [String] {
-        var notes: [String] = []
+        var notes = excusedTables
         if !harmless.endedUnits.isEmpty {
             notes.append("These have ended by themselves, with status 0: \(harmless.endedUnits.inWords).")
         }
@@ -149,11 +170,6 @@ struct ChangeSummary {
             notes.append(
                 "These are no data, since a restart of their service makes them again: \(remade.map(\.label).inWords)."
             )
-        }
-        let databases = emptyTables.filter { !$0.isMigrated }.map(\.database)
-        if !databases.isEmpty {
-            notes.append(
-                "These have empty tables in the lab, in which no loss can be seen: \(databases.inWords).")
         }
         guard let unsaved = backups?.neverSaved, !unsaved.isEmpty else { return notes }
         return notes + ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
@@ -164,7 +180,7 @@ struct ChangeSummary {
     /// Returns nil if there is nothing to allow, or if `cause` is another kind of problem.
     func advice(on cause: Verdict.Cause?) -> String? {
         let notYetAllowed = findings.filter { $0.kind != .declared }
-        let entries = (notYetAllowed.entries + gaps.map(\.entry)).distinct
+        let entries = (notYetAllowed.entries(in: before) + gaps.map(\.entry)).distinct
         guard !entries.isEmpty else { return nil }
         let options = entries.asMayDifferOptions
         switch cause {
@@ -208,9 +224,14 @@ extension ChangeSummary {
 }
 
 extension EmptyTables {
-    fileprivate var sentence: String {
-        "These tables of `\(database)` are empty in the lab, so no loss in them can be seen: \(names.inWords). "
-            + "To try the change on production's data, add `--after DRILL` (docs/guides/06-changes.md)."
+    fileprivate var warning: String? {
+        let next = "To try the change on production's data, add `--after DRILL` (docs/guides/06-changes.md)."
+        if !altered.isEmpty {
+            return "The change has altered tables of `\(database)` that are empty in the lab, "
+                + "so no loss in them can be seen: \(altered.inWords). \(next)"
+        }
+        guard mayHideMigration else { return nil }
+        return "`\(database)` has empty tables in the lab, in which a migration leaves no trace. \(next)"
     }
 }
 

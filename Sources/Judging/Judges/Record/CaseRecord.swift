@@ -80,6 +80,8 @@ package struct CaseRecord: Codable, Sendable {
     package var survey: SurveyRecord?
     package var change: ChangeRecord?
     package var answers: AnswersRecord?
+    /// The answers behind the manifest's `logins`, which are asked once, after the last survey.
+    package var logins: AnswersRecord?
     /// Nil unless a fidelity gate has changed the lab.
     package var gateFindings: GateFindings?
     /// The machines that were restarted after the recovery, and came up healthy.

@@ -1,46 +1,35 @@
 import Basics
 
 extension [Effect] {
-    /// With more overwritten columns, the suggestions name tables instead, so that the command stays short.
-    private static let mostColumnEntries = 3
-    private static let fewestTablesToShareEntry = 3
-
-    /// The `--may-differ` arguments, called entries, with which the user can allow all these losses.
+    /// The `--may-differ` arguments, called entries, with which the user can allow these losses and no other.
     ///
-    /// An overwritten column normally gets its own entry. If there are many such columns, the columns of one table
-    /// share an entry.
-    package var entries: [String] {
-        let rewrites = filter(\.isRewrite)
-        guard rewrites.flatMap(\.entries).count > Self.mostColumnEntries else {
-            return flatMap(\.entries).distinct
-        }
-        let otherEntries = filter { !$0.isRewrite }.flatMap(\.entries)
-        return (otherEntries + Self.shortenedEntries(for: rewrites)).distinct
-    }
-
-    private static func shortenedEntries(for rewrites: [Effect]) -> [String] {
-        let similarTables = Dictionary(grouping: rewrites.map(\.item), by: \.entryForSimilarTables)
-        return rewrites.map { rewrite in
-            if let sharedEntry = rewrite.item.entryForSimilarTables,
-                similarTables[sharedEntry, default: []].count >= fewestTablesToShareEntry
-            {
-                return sharedEntry
-            }
-            // An entry for the table's values allows other values, but no deleted rows.
-            let entriesOfColumns = rewrite.entries
-            return entriesOfColumns.count == 1 ? entriesOfColumns[0] : rewrite.item.label(of: .values)
-        }
+    /// - Parameter survey: The lab before the change. If another database there has a table of the same name, the
+    ///   entry names the database too.
+    package func entries(in survey: LabSurvey) -> [String] {
+        let tablesByLabel = Dictionary(grouping: survey.items(.table), by: \.label)
+        return flatMap { effect in
+            let hasNamesake = tablesByLabel[effect.item.label, default: []].count > 1
+            return hasNamesake ? effect.entries.map(effect.item.namingParent) : effect.entries
+        }.distinct
     }
 }
 
-extension LabSurvey.Item {
-    /// A `--may-differ` entry for the values of all tables with this prefix, such as `ir_*` for `ir_model`.
-    ///
-    /// It is nil if the table's name has no prefix.
-    fileprivate var entryForSimilarTables: String? {
-        guard let prefix = name.prefixMatch(of: /[A-Za-z0-9]+[_.]/) else { return nil }
-        var similar = self
-        similar.name = "\(prefix.output)*"
-        return similar.label(of: .values)
+extension SurveyComparison {
+    /// The tables whose differences an entry has allowed, the largest first.
+    package func tables(excusedBy entry: String) -> [LabSurvey.Item] {
+        let allowed = Declarations(patterns: [entry])
+        func isExcused(_ finding: ItemFinding) -> Bool {
+            let columns = (finding.rewrite?.columns ?? []).map(Aspect.column)
+            let hasOtherValues = !columns.isEmpty || finding.doubt == .onlyCounted
+            let aspects = finding.changes.map(\.aspect) + columns + (hasOtherValues ? [.values] : [])
+            return allowed.cover(finding.item)
+                || aspects.contains { !allowed.covering($0, of: finding.item).isEmpty }
+        }
+        let tables = declared.filter { $0.item.kind == .table && isExcused($0) }.map(\.item)
+        return Dictionary(grouping: tables, by: \.id).values.map { $0[0] }.largestFirst
     }
+}
+
+extension [LabSurvey.Item] {
+    var largestFirst: Self { sorted { ($1.count ?? 0, $0.id) < ($0.count ?? 0, $1.id) } }
 }

@@ -139,7 +139,8 @@ package struct Effect: Sendable {
     private static func entries(allowing change: ItemChange, of item: LabSurvey.Item) -> [String] {
         switch change {
         case .otherRows(_, _, let columns) where !columns.isEmpty: columns.map { item.label(of: .column($0)) }
-        case .lostColumn, .lostPart, .otherPart, .hidden, .unprotected: [item.label(of: change.aspect)]
+        case .lostColumn, .lostPart, .otherPart, .hidden, .unprotected, .newIDs, .stalePointers:
+            [item.label(of: change.aspect)]
         default: [item.label]
         }
     }

@@ -5,7 +5,12 @@ package struct EffectGroups {
         package let name: String
         package let tables: Int
         package let unchanged: Int
+        /// Those of its largest tables in which no old row is lost or overwritten, the largest first.
+        package let largestKept: [String]
     }
+
+    /// How many tables of a database count as its largest.
+    private static let largest = 5
 
     private let kept: KeptData
     private let serviceStemsByMachine: [String: Set<String>]
@@ -53,13 +58,18 @@ package struct EffectGroups {
     package func databases(after effects: [Effect]) -> [Database] {
         let presentIDs = Set(kept.after.items.map(\.id)).subtracting(kept.hiddenIDs)
         let unchangedIDs = presentIDs.subtracting(effects.map(\.item.id))
+        let harmed = effects.filter { [.lost, .notSeen, .declared].contains($0.kind) }
+        let keptIDs = presentIDs.subtracting(harmed.map(\.item.id))
         let tables = kept.data.contents.filter { table in
             table.isTableOfTheUser && table.parentID.map(presentIDs.contains) != false
         }
         let tablesByDatabase = Dictionary(grouping: tables) { $0.parentID ?? $0.place }
         return tablesByDatabase.sorted { $0.key < $1.key }.map { name, tables in
             let unchanged = tables.count { table in unchangedIDs.contains(table.id) }
-            return Database(name: name, tables: tables.count, unchanged: unchanged)
+            let largest = tables.filter { $0.count ?? 0 > 0 }.largestFirst.prefix(Self.largest)
+            let intact = largest.filter { keptIDs.contains($0.id) && !$0.isOnlyCounted }
+            return Database(
+                name: name, tables: tables.count, unchanged: unchanged, largestKept: intact.map(\.name))
         }
     }
 

@@ -4,8 +4,10 @@
 package struct EmptyTables {
     /// The label of the database, such as `office: database books`.
     package let database: String
-    /// The names of the empty tables, beginning with the tables that the change has altered.
-    package let names: [String]
+    /// The names of those that the change has altered.
+    package let altered: [String]
+    /// Whether a migration may have run unseen: a `.sql` file has changed, or an altered database has no rows at all.
+    package let mayHideMigration: Bool
     /// Whether the change may have run a migration on this database.
     ///
     /// It is true if the database was altered. Any changed `.sql` file counts too, because a `DELETE` or an `UPDATE`
@@ -13,8 +15,6 @@ package struct EmptyTables {
     package let isMigrated: Bool
 
     /// Returns the empty tables, grouped by their databases.
-    ///
-    /// Altered tables are listed first, because an untested migration is most likely to harm them in production.
     package static func all(in data: DataItems, after effects: [Effect], churn: Churn) -> [EmptyTables] {
         let alteredIDs = Set(effects.map(\.item.id))
         let alteredDatabases = Set(effects.compactMap(\.item.parentID))
@@ -23,9 +23,13 @@ package struct EmptyTables {
         let tablesByDatabase = Dictionary(grouping: emptyTables) { $0.parentID ?? $0.place }
         return tablesByDatabase.sorted { $0.key < $1.key }.map { database, tables in
             let altered = tables.filter { alteredIDs.contains($0.id) }.map(\.name).sorted()
-            let others = tables.filter { !alteredIDs.contains($0.id) }.map(\.name).sorted()
-            let isMigrated = touchesSQL || alteredDatabases.contains(database)
-            return EmptyTables(database: database, names: altered + others, isMigrated: isMigrated)
+            let isAltered = alteredDatabases.contains(database)
+            let hasRows = data.contents.contains {
+                $0.parentID == database && $0.isTableOfTheUser && $0.count != 0
+            }
+            return EmptyTables(
+                database: database, altered: altered, mayHideMigration: touchesSQL || (isAltered && !hasRows),
+                isMigrated: touchesSQL || isAltered)
         }
     }
 

@@ -28,7 +28,12 @@ package struct HarmlessEffects {
 
     /// All harmless effects, before the effects on the files of one folder are joined for the report.
     package var each: [Effect] {
-        let onTables = kept.tables.flatMap(effects)
+        let onIDs = kept.renumbered.map { table in
+            let words = ItemChange.newIDs(table.newIDs.count).words(for: .table)
+            let ofFollowers = "\(table.followers.counting("row")) updated to point to new ids"
+            return Effect(.changed, table.old, table.newIDs.isEmpty ? ofFollowers : words)
+        }
+        let onTables = kept.tables.flatMap(effects) + onIDs
         let onOldItems = first.items.filter(isWorthListing).compactMap(effect)
         let onPackageFiles = packageFileEffects
         let packageFileLabels = Set(onPackageFiles.map(\.item.label))
@@ -70,6 +75,11 @@ package struct HarmlessEffects {
         kept.tables.flatMap { table in
             table.newlyRequired.map { column in table.old.label(of: .column(column)) }
         }
+    }
+
+    /// The labels of the columns in which rows that were inserted again have got the time of the change.
+    package var columnsWithNewTimes: [String] {
+        kept.renumbered.flatMap { table in table.newTimes.sorted().map { table.old.label(of: .column($0)) } }
     }
 
     private func isWrittenSetting(_ item: Item) -> Bool {

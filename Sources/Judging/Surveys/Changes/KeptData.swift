@@ -20,6 +20,8 @@ package struct KeptData: Sendable {
     /// The ids of the files that are still stored, but that a container no longer sees.
     let hiddenIDs: Set<String>
     private(set) var tables: [AlteredTable] = []
+    /// The tables in which rows have come back with new ids, or point to such rows.
+    private(set) var renumbered: [RenumberedTable] = []
     /// The ids of the systemd units that exited by themselves during the change.
     ///
     /// Restarted units are left out.
@@ -44,8 +46,26 @@ package struct KeptData: Sendable {
 
         let grownTables = tablesWithNewColumns(in: last, since: earlier)
         addMachinesAndData(of: first, located: located, origins: origins, grownTables: grownTables)
+        findRowsWithNewIDs(churn: churn)
         before.unread = first.unread
         after.unread = last.unread
+    }
+
+    private mutating func findRowsWithNewIDs(churn: Churn) {
+        let positions = Dictionary(zip(after.items.map(\.id), after.items.indices)) { first, _ in first }
+        let versions = before.items(.table).compactMap { old in
+            positions[old.id].map { (old: old, new: after.items[$0]) }
+        }
+        for (_, tables) in Dictionary(grouping: versions, by: { $0.old.parentID ?? "" }).sorted(by: {
+            $0.key < $1.key
+        }) {
+            guard let renumbering = Renumbering(tables, churn: churn) else { continue }
+            for table in renumbering.tables {
+                if let position = positions[table.old.id] { after.items[position] = table.asBefore }
+            }
+            renumbered += renumbering.tables.filter { !$0.newIDs.isEmpty || $0.followers > 0 }
+            findings += renumbering.findings
+        }
     }
 
     private static func idsOfSettings(in surveys: [LabSurvey], origins: Origins) -> Set<String> {

@@ -28,8 +28,10 @@ struct HTTPProbe: MachineProbe, Component {
     }
 
     func check(in testbed: Testbed) async throws -> String {
-        let (status, body) = try await testbed.request(method, url, tokenFile: tokenFile, on: client)
-        let words = body.split(whereSeparator: \.isWhitespace).joined(separator: " ").prefix(160)
+        let (status, body, target) = try await testbed.request(method, url, tokenFile: tokenFile, on: client)
+        let text = body.split(whereSeparator: \.isWhitespace).joined(separator: " ").prefix(160)
+        // The parameters of a redirect may have a token.
+        let words = target.isEmpty ? String(text) : "with a redirect to \(target.prefix { $0 != "?" })"
         let seen = "\(url) answers \(status)\(words.isEmpty ? "" : " \(words)")"
         guard statuses.contains(status) else { throw NotYet(seen) }
         return seen
@@ -39,11 +41,11 @@ struct HTTPProbe: MachineProbe, Component {
 extension Testbed {
     /// Sends a request from the operator's side or from a machine; the token never appears on a command line.
     func request(_ method: String, _ url: String, tokenFile: String? = nil, on machine: String? = nil)
-        async throws -> (Int, String)
+        async throws -> (status: Int, body: String, redirect: String)
     {
         let curl = [
             "curl", "--silent", "--show-error", "--max-time", "\(5 * slowdown)", "--request", method,
-            "--write-out", "%{http_code}", "--url", url,
+            "--write-out", "\\n%{http_code}%{redirect_url}", "--url", url,
         ]
         let withToken = #"token=$(<"$0") && exec "$@" --header @- <<<"Authorization: Bearer $token""#
         let answer = try await run(
@@ -53,6 +55,11 @@ extension Testbed {
             error.isTimeout = answer.exit == 28
             throw error
         }
-        return (Int(answer.stdout.suffix(3)) ?? 0, String(answer.stdout.dropLast(3)))
+        // In a `String`, a body's last carriage return would be one character with the line break after it.
+        let bytes = answer.stdout.utf8
+        let end = bytes.lastIndex(of: UInt8(ascii: "\n")) ?? bytes.startIndex
+        let lastLine = String(decoding: bytes[end...].dropFirst(), as: UTF8.self)
+        let body = String(decoding: bytes[..<end], as: UTF8.self)
+        return (Int(lastLine.prefix(3)) ?? 0, body, String(lastLine.dropFirst(3)))
     }
 }

@@ -26,7 +26,7 @@ extension SealProbe {
         guard let address = address ?? testbed.root.environment["VAULT_ADDR"] else {
             throw Hopeless("Vault has no address: give the probe `address`, or the operator VAULT_ADDR")
         }
-        let (code, body) = try await testbed.request("GET", "\(address)/v1/sys/seal-status")
+        let (code, body, _) = try await testbed.request("GET", "\(address)/v1/sys/seal-status")
         guard let status = try? JSONDecoder().decode(SealStatus.self, from: Data(body.utf8)) else {
             throw NotYet("\(address) answers \(code) instead of a seal status")
         }

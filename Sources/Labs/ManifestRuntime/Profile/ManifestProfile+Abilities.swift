@@ -6,6 +6,9 @@ extension ManifestProfile {
     package var ownAbilities: ProfileAbilities {
         var abilities = ProfileAbilities()
         abilities.schema = manifest.version
+        if !manifest.logins.isEmpty {
+            abilities.logins = "\(manifest.logins.map { [$0.url, $0.user, $0.password] })"
+        }
         abilities.hostsDuringDrills = hostsDuringDrills
         if !manifest.buckets.isEmpty { abilities.standIns.append(.buckets) }
         if manifest.postgresHosts != nil { abilities.standIns.append(.postgres) }

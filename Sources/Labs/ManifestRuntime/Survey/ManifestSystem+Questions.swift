@@ -8,10 +8,12 @@ import StrictYAML
 import Surveys
 
 extension ManifestSystem {
-    func chooseQuestions(by survey: LabSurvey) async throws -> (questions: Questionnaire, answers: Answers) {
+    func chooseQuestions(by survey: LabSurvey, behindLogins: Bool) async throws -> (
+        questions: Questionnaire, answers: Answers
+    ) {
         var request = commonRequest
         request.files = try ServiceFile.all(in: survey, besides: InstalledFiles(in: sandbox).atBuild())
-        var questions = Questionnaire(for: survey)
+        var questions = Questionnaire(for: survey, isBehindLogins: behindLogins)
         let answers = try await ask(&questions, by: request)
         return (questions, answers)
     }
@@ -28,10 +30,15 @@ extension ManifestSystem {
         let machines = try await sandbox.runningMachines()
         var common = common
         common.logins = questions.logins
+        common.isBehindLogins = questions.isBehindLogins
         var answers = Answers()
-        for step in [QuestionRequest.Step.overview, .clients, .insiders] {
-            let requests = (step == .clients ? [Testbed.outside] : machines).map { place in
+        for step in [
+            QuestionRequest.Step.overview, questions.isBehindLogins ? .sessions : .clients, .insiders,
+        ] {
+            let requests = (step.isOnMachines ? machines : [Testbed.outside]).map { place in
                 var request = common
+                if !step.isOnMachines { request.tables = questions.tables }
+                if step == .sessions { request.accounts = accounts }
                 request.step = step
                 request.place = place
                 request.chosen = questions[step, place]
@@ -53,7 +60,7 @@ extension ManifestSystem {
             for request in requests {
                 group.addTask {
                     let printed = try await testbed.output(
-                        of: QuestionRequest.command, on: request.step == .clients ? nil : request.place,
+                        of: QuestionRequest.command, on: request.step.isOnMachines ? request.place : nil,
                         input: request.input(), timeout: .seconds(240))
                     return (request.place, printed)
                 }
@@ -62,6 +69,14 @@ extension ManifestSystem {
                 replies[one.place] = try JSONDecoder().decode(
                     QuestionRequest.Reply.self, from: Data(one.printed.utf8))
             }
+        }
+    }
+
+    /// The logins of the base, each with the password that a change has given it.
+    private var accounts: [QuestionRequest.Account] {
+        (base ?? profile).manifest.logins.map { old in
+            let new = profile.manifest.logins.first { $0.url == old.url && $0.user == old.user } ?? old
+            return .init(url: old.url, user: old.user, password: new.password)
         }
     }
 
@@ -81,6 +96,30 @@ extension ManifestSystem {
         request.ownSecrets = manifest.vaultFoldersOfStores
         request.asksForKeys = built.isBaseOfChange
         return request
+    }
+}
+
+extension ManifestProfile {
+    /// The addresses at which the sites of the probes ask for a login.
+    ///
+    /// - Parameter run: Runs a command with an input on the operator's side of a running lab, and returns its output.
+    package func loginPages(asking run: (_ words: [String], _ input: String) async throws -> String)
+        async throws
+        -> [String]
+    {
+        var request = QuestionRequest()
+        request.step = .doors
+        request.urls = manifest.probedURLs
+        for machine in manifest.machines {
+            // The operator's side knows each machine by its name.
+            request.addresses[machine.name] = machine.name
+            request.views[machine.name] = "{}"
+            for name in [machine.name] + machine.aliases { request.names[name] = machine.name }
+        }
+        let printed = try await run(QuestionRequest.command, request.input())
+        var answers = Answers()
+        answers.add(try JSONDecoder().decode(QuestionRequest.Reply.self, from: Data(printed.utf8)))
+        return Set(answers.loginPages).sorted()
     }
 }
 

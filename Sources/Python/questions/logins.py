@@ -1,0 +1,123 @@
+"""Logs in to a site, with HTTP's basic login or with a form, and keeps that session. It runs no script of a page."""
+
+import base64
+import http.client
+import sys
+import urllib.request
+from http.cookiejar import CookieJar
+from urllib.parse import quote_plus, urlsplit
+
+import web
+from asking import Asking, Json
+from web import Page
+
+# Python runs here without its site packages. Debian's python3-mechanize is in this folder.
+DEBIAN_PACKAGES = "/usr/lib/python3/dist-packages"
+MOST_LETTERS = 120
+
+
+class Refused(Exception):
+    """A login has failed, and the text says what was seen."""
+
+    def __init__(self, said: str, page: Page) -> None:
+        super().__init__(said)
+        self.outcome = "silent" if page.outcome == "silent" else "refused"
+
+
+def filled_form(page: Page, user: str, password: str) -> tuple[str, web.Form] | None:
+    """The address and the content of the first form that asks for one password, with its hidden fields."""
+    if DEBIAN_PACKAGES not in sys.path:
+        sys.path.append(DEBIAN_PACKAGES)
+    try:
+        import mechanize
+    except ImportError:
+        raise Refused("nothing, since this host lacks python3-mechanize: run `drillctl setup`", page) from None
+    browser = mechanize.Browser()
+    browser.set_response(mechanize.make_response(page.text, [("Content-Type", "text/html; charset=utf-8")], page.url))
+    for form in browser.forms():
+        kinds = [control.type for control in form.controls]
+        if kinds.count("password") != 1 or form.method.upper() != "POST":
+            continue
+        at = kinds.index("password")
+        form.set_all_readonly(False)
+        form.controls[at].value = password
+        for control in [one for one in form.controls[:at] if one.type in ("text", "email") and not one.disabled][-1:]:
+            control.value = user
+        request = form.click()
+        content = request.data if isinstance(request.data, bytes) else request.data.encode()
+        headers = {"Content-Type": request.get_header("Content-type"), "Referer": page.url}
+        return web.normal(request.get_full_url()), web.Form(content, headers | {"Origin": web.site_of(page.url)})
+    return None
+
+
+def is_inside(page: Page) -> bool:
+    return page.outcome == "works" and not page.has_login_form and not page.other_host
+
+
+class Session(web.Visitor):
+    """`account` is an entry of the manifest's `logins`."""
+
+    def __init__(self, asking: Asking, machine: str, account: Json) -> None:
+        self.asking, self.machine = asking, machine
+        self.url, self.user, self.password = web.normal(account["url"]), account["user"], account["password"]
+        self.cookies = CookieJar()
+        self.is_basic = False
+        # The page that follows the login, and one that works only while the session lasts.
+        self.home = self.proof = self.url
+
+    def headers(self, url: str) -> dict[str, str]:
+        request = urllib.request.Request(url)
+        self.cookies.add_cookie_header(request)
+        headers = dict(request.header_items())
+        if self.is_basic:
+            headers["Authorization"] = "Basic " + base64.b64encode(f"{self.user}:{self.password}".encode()).decode()
+        return headers
+
+    def receive(self, url: str, response: http.client.HTTPResponse) -> None:
+        self.cookies.extract_cookies(response, urllib.request.Request(url))
+
+    def get(self, url: str, form: web.Form | None = None) -> Page:
+        return web.get(self.asking, self.machine, url, self, form)
+
+    def log_in(self) -> None:
+        self.cookies.clear()
+        self.is_basic = False
+        door = self.get(self.url)
+        if door.login == "basic":
+            self.is_basic = True
+            answer = self.get(self.url)
+            if answer.outcome != "works":
+                raise Refused(f"{answer.said} with the password", answer)
+            return
+        form = filled_form(door, self.user, self.password) if door.has_login_form else None
+        if not form:
+            raise Refused(f"{door.said}, and no form that posts a password", door)
+        if urlsplit(form[0]).hostname != urlsplit(self.url).hostname:
+            raise Refused(f"a form that goes to {urlsplit(form[0]).hostname}", door)
+        answer = self.get(*form)
+        # The answer to a form may be a page that GET does not give, or only say that the password is wrong.
+        # The form's own page comes second, since some apps log out there.
+        for url in dict.fromkeys([answer.url, self.url]) if is_inside(answer) else ():
+            page = self.get(url)
+            if is_inside(page) and self.differs_for_strangers(url, page):
+                self.home, self.proof = page.url, url
+                return
+        again = "its form again" if answer.has_login_form else "no session"
+        raise Refused(f"{answer.said} and {again}{self.new_words(door, answer)}", answer)
+
+    def differs_for_strangers(self, url: str, page: Page) -> bool:
+        other = web.get(self.asking, self.machine, url)
+        return not is_inside(other) or set(other.links) != set(page.links)
+
+    def new_words(self, door: Page, answer: Page) -> str:
+        """What the site says about the attempt. A long page may be full of data, and is not quoted."""
+        old, new = (web.Document(page.url, page.text, page.is_html).prose for page in (door, answer))
+        words = " ".join(" ".join(text for text in new if text not in old).split())
+        for secret in filter(None, (self.password, " ".join(self.password.split()), quote_plus(self.password))):
+            words = words.replace(secret, "…")
+        is_error = answer.has_login_form or answer.outcome != "works" or len(words) <= MOST_LETTERS
+        return f", which says `{words[:MOST_LETTERS]}`" if words and is_error else ""
+
+    def is_alive(self) -> bool:
+        page = self.get(self.proof)
+        return self.is_basic or (is_inside(page) and self.differs_for_strangers(self.proof, page))
