@@ -5,7 +5,14 @@ VALUES, VAULT = "../links/chart/values.yaml", "vault/iac/main.tf"
 GUARD = "    traefik.ingress.kubernetes.io/router.middlewares: "
 READY = "          readinessProbe: {httpGet: {path: /, port: web}}\n"
 POLICY = '    path "kvv2/data/shop/*" { capabilities = ["read"] }\n'
+EDITOR = 'resource "postgresql_role" "editor"'
 
+SECOND_DATABASE = """resource "postgresql_database" "sandbox" {
+  name  = "sandbox"
+  owner = postgresql_role.owner.name
+}
+
+"""
 WORKER = """apiVersion: apps/v1
 kind: Deployment
 metadata: {name: shop-worker}
@@ -110,6 +117,11 @@ def liveness(action):
 
 
 CHANGES = {
+    "renamed-variable": [(f"{SHOP}app.yaml", "name: SMTP_PASSWORD", "name: MAIL_PASSWORD")],
+    "other-database": [
+        ("postgres/iac/main.tf", EDITOR, SECOND_DATABASE + EDITOR),
+        (f"{SHOP}app.yaml", "PGDATABASE, value: shop", "PGDATABASE, value: sandbox"),
+    ],
     # These are harmful.
     "sub-path": [(LINKS + "app.yaml", "mountPath: /data}", "mountPath: /data, subPath: db}")],
     "claim-name": [(VALUES, "claim: links", "claim: links-data")],

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Downloads both versions of each app of the labs `household` and `apps`
+# Downloads both versions of each app of the labs `household`, `apps` and `portal`
 # into the folder $1. It needs Debian 12 on x86-64, with pip and micromamba. It starts none of the apps.
 # Serve that folder while you record: python3 -m http.server --bind 127.0.0.1 --directory FOLDER 8471
 set -euo pipefail

@@ -72,7 +72,7 @@ def quiet_runs(recording):
 
 def source_of(lab, scratch):
     """The folder with a lab's project."""
-    if lab in ("household", "apps"):
+    if lab in ("household", "apps", "portal"):
         with socket.socket() as probe:
             assert probe.connect_ex(("127.0.0.1", 8471)) == 0, "serve its packages first, as household-packages.sh says"
     if lab != "cluster":
