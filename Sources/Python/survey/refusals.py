@@ -1,12 +1,11 @@
 """Finds the statements that PostgreSQL has refused for a missing right, in the log that it writes by default."""
 
 import contextlib
-import glob
 import json
 import os
 import re
 
-from place import POD_UID, Place
+from place import Place
 from processes import Process
 
 REFUSAL = re.compile(
@@ -27,8 +26,6 @@ def log_files(place: Place, process: Process) -> list[str]:
         return [f"/proc/{process.pid}/{'root' if path[0] == '/' else 'cwd'}/{path}" for path in collected]
     if os.path.isfile(errors := f"/proc/{process.pid}/fd/2"):
         return [errors]
-    if pod := POD_UID.search(process.read("mountinfo")):
-        return glob.glob(f"/var/log/pods/*_{pod[1]}/*/*.log")
     return [(place.container_of(process) or {}).get("LogPath", "")]
 
 
