@@ -327,7 +327,8 @@ let package = Package(
         tests(
             "ProjectSetup",
             [
-                "Apply", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Evidence", "Gate",
+                "Apply", "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest",
+                "Evidence", "Gate",
                 "JobWatching", "LabComponents", "LabInfrastructure", "Machines", "ManifestRuntime",
                 "Runbooks", "StrictYAML", "Surveys",
             ]),

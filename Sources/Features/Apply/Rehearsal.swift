@@ -3,6 +3,7 @@ import DrillManifest
 package import Evidence
 import Foundation
 import Judges
+import LabInfrastructure
 import Machines
 import ManifestRuntime
 
@@ -32,12 +33,17 @@ package struct Rehearsal: Sendable {
     /// What is run, in this order; nil stands for the plain change.
     package var variants: [Verdict.ChangeVariant?] = [nil]
     private let bases: LabRevisions
+    /// The paths of the archives whose images are part of the change.
+    package let archives: [String]
 
     /// Checks the bases out; ``remove()`` must follow.
-    package init(in environment: DrillEnvironment, since base: String, mayDiffer: [String]) throws {
+    package init(
+        in environment: DrillEnvironment, since base: String, mayDiffer: [String], archives: [String] = []
+    ) throws {
         let profile = try environment.profileForChanges()
         let here = try? WorkingTree.top(around: FileManager.default.currentDirectoryPath)
-        let bases = try LabRevisions(of: profile, in: environment.checkout, since: base, here: here)
+        let bases = try LabRevisions(
+            of: profile, in: environment.checkout, since: base, here: here, mayBeSame: !archives.isEmpty)
         do {
             change = try ProfileChange(of: profile, in: environment, since: bases)
         } catch {
@@ -49,21 +55,41 @@ package struct Rehearsal: Sendable {
         declaring.mayDiffer = mayDiffer
         self.environment = declaring
         self.bases = bases
+        self.archives = archives
     }
 
-    /// The change, if it needs no machines.
-    private var planned: PlannedChange? {
-        guard firstDrill == nil, !bases.hasOtherCollections else { return nil }
-        return environment.manifestProfile.flatMap { PlannedChange(change, to: $0) }
+    /// The same with the images of both revisions, which decide whether a lab is needed.
+    package func withImages() async throws -> Rehearsal {
+        var given: [OwnImage] = []
+        for archive in archives { given += try await OwnImage.all(in: archive) }
+        if let twice = given.first(where: { image in given.count { $0.name == image.name } > 1 }) {
+            throw DrillError("two archives have the image \(twice.name)", next: "give only one of them")
+        }
+        var built = self
+        try await built.change.buildImages(given: given, progress: progress)
+        return built
     }
 
-    package var needsMachines: Bool { planned == nil }
+    private var progress: BringUp { BringUp(timings: environment.timings, say: environment.say) }
+
+    /// What judges the change, if that needs no machines.
+    private var review: (@Sendable (CheckRun) async throws -> Void)? {
+        if let builds = JudgeBuilds(change), change.buildFailure != nil || !bases.hasOtherCollections {
+            return { try await $0.runner.run([builds]) }
+        }
+        guard firstDrill == nil, !bases.hasOtherCollections,
+            let planned = environment.manifestProfile.flatMap({ PlannedChange(change, to: $0) })
+        else { return nil }
+        return { try await planned.review(in: $0) }
+    }
+
+    package var needsMachines: Bool { review == nil }
 
     /// The lab as the base has it.
     package func base() throws -> DrillEnvironment {
         try DrillEnvironment(
             checkout: bases.project?.checkout ?? environment.checkout, profile: change.before,
-            provider: planned == nil ? environment.provider : NoMachines(),
+            provider: needsMachines ? environment.provider : NoMachines(),
             say: environment.say)
     }
 
@@ -83,12 +109,11 @@ package struct Rehearsal: Sendable {
     {
         let lab = try base()
         let verdict: (Verdict.ChangeVariant?) async throws -> Verdict
-        if let planned {
+        if let review {
             let run = try await ReviewRun(of: environment, on: lab, at: change.base)
-            verdict = { try await run.verdict(on: $0, in: evidence, by: planned.review) }
+            verdict = { try await run.verdict(on: $0, in: evidence, by: review) }
         } else {
             var change = change
-            let progress = BringUp(timings: environment.timings, say: environment.say)
             try await change.foresee(on: environment.provider, progress: progress).forEach(tell)
             var run = try await ChangeRun(change, of: environment, on: lab, after: firstCase(in: lab))
             run.leavesNothingOut = variants != [nil]

@@ -32,11 +32,9 @@ struct ReviewRun: Sendable {
             ChangeCase(afterDrill: nil, variant: variant), base: baseCommit, say: fixture.subject.say)
         return try await run.withLab(labelled: label, of: fixture) { sandbox, draft in
             let system = try OperatorAlone(lab: fixture.environment.profile.system(in: sandbox))
-            return try await CheckRun.run(label, on: system, draft: draft) { checks in
-                await checks.note(
-                    "The change was only planned. Nothing was applied, and no machine was started.")
-                try await review(checks)
-            }.verdict
+            return try await CheckRun.run(
+                label, on: system, draft: draft, recordings: fixture.subject.settings.recordings, review
+            ).verdict
         }
     }
 }

@@ -59,16 +59,23 @@ package struct NewProject: Sendable {
         let found = runbooks.first
         let page = found?.path ?? "\(folder)/RECOVERY.md"
         let headings = found?.procedures.map { $0.sections.map(\.title) } ?? [[ProjectDraft.emptySection]]
+        let privateHosts = DownloadedHosts(by: [], images: lab.images).others
+        let images = ImagesDraft(
+            of: lab.images.filter { name in privateHosts.contains { name.hasPrefix($0) } },
+            among: Dockerfiles(among: tree.paths, repositories: [tree.folder: "."])
+        ) { HostFiles.text("\(tree.folder)/\($0)") }
         let draft = ProjectDraft(
             name: name, lab: lab, runbook: page, procedures: headings, prefaces: found?.prefaces ?? [:],
-            stepRules: found?.stepRules ?? [])
+            stepRules: found?.stepRules ?? [], images: images)
         let hosts = lab.inventory.production.hosts
         let copy = try lab.inventory.rewritten(
             machines: hosts.map(\.machine), users: lab.users, networks: draft.networks,
             spares: SpareAddresses.of(
                 draft.networks, besides: hosts.compactMap(\.address) + lab.servers.map(\.host),
                 machines: hosts.count + lab.servers.count))
-        var result = Result(choices: lab.choices, notes: (lab.notes + copy.notes + skipped).distinct)
+        var result = Result(
+            choices: lab.choices + images.choices,
+            notes: (lab.notes + images.questions + copy.notes + skipped).distinct)
         var files = [
             ("\(folder)/profile.yml", draft.manifest), (draft.inventoryFile, copy.text),
             ("\(folder)/parity.yml", draft.parity),

@@ -15,6 +15,7 @@ struct ProjectDraft {
     var prefaces: [String: String] = [:]
     /// The entries of `runbook.steps`.
     var stepRules: [String] = []
+    var images = ImagesDraft()
 
     var folder: String { "drills/\(name)" }
     var inventoryFile: String { "\(folder)/inventory.yml" }
@@ -85,7 +86,7 @@ struct ProjectDraft {
 
             \(image)
 
-            \(downloads)
+            \((images.manifest + (images.manifest.isEmpty ? [] : [""]) + [downloads]).joined(separator: "\n"))
 
             \(ansible)
 
@@ -212,7 +213,9 @@ struct ProjectDraft {
             $0.runs && $0["dest"].contains { $0.contains("k3s/agent/images") }
         }
         let found = DownloadedHosts(
-            by: lab.tasks, images: lab.images, installsK3s: lab.installs.k3s && !isAirGapped)
+            by: lab.tasks,
+            images: lab.images.filter { !images.builds($0) } + images.registries.map { "\($0)/any" },
+            installsK3s: lab.installs.k3s && !isAirGapped)
         let others = found.others.filter { !hosts.flatMap(\.aliases).contains($0) }
         var lines = ["# Plays reach nothing outside the sandbox, unless you list it here."]
         lines +=

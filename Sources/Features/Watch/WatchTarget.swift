@@ -29,7 +29,9 @@ final class WatchTarget: ChangeTarget {
 
     var settle: Duration { profile.manifest.settle * sandbox.provider.slowdown }
 
-    func names(for files: Set<String>) -> [String] { rollout(files).names }
+    func names(for files: Set<String>) -> [String] {
+        (files.contains(where: profile.isSourceOfImage) ? ["build"] : []) + rollout(files).names
+    }
 
     func hasProbes(for files: Set<String>) -> Bool {
         files.contains(profile.manifestFile) || !rollout(files).isEmpty
@@ -44,7 +46,10 @@ final class WatchTarget: ChangeTarget {
             try await profile.openDownloads(in: sandbox)
         }
         try await outdatedPods.find(in: profile.testbed(in: sandbox))
-        try await redactingErrors { try await rollout(files).apply(in: sandbox, progress: progress) }
+        try await redactingErrors {
+            let built = try await profile.withImages(from: fixture.environment.cache, progress: progress)
+            try await rollout(files, in: built).apply(in: sandbox, progress: progress)
+        }
     }
 
     func becomesHealthy(after files: Set<String>, within timeout: Duration) async throws {
@@ -84,8 +89,12 @@ final class WatchTarget: ChangeTarget {
         notes.withLock { $0 = findings.notes }
     }
 
-    private func rollout(_ files: Set<String>) -> Rollout {
-        Rollout(of: files.sorted(), in: profile, isWatched: true)
+    private func rollout(_ files: Set<String>, in built: ManifestProfile? = nil) -> Rollout {
+        let mayRename = !profile.imageSources.isEmpty && files.contains(profile.manifestFile)
+        return Rollout(
+            of: files.sorted(), in: built ?? profile,
+            hasNewImages: mayRename || files.contains(where: profile.isSourceOfImage),
+            isWatched: true)
     }
 
     private func redactingErrors(_ body: () async throws -> Void) async throws {

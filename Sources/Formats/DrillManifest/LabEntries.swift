@@ -152,7 +152,7 @@ extension ProfileManifest {
         /// Where it is named, for errors.
         public let node: YAMLNode
 
-        init(_ node: YAMLNode) throws {
+        package init(_ node: YAMLNode) throws {
             let keys = try node.mapping(keys: ["conda", "for", "programs", "arm64", "libraries"])
             func package(_ node: YAMLNode) throws -> String {
                 try node.string(matching: /[a-z0-9][a-z0-9_.-]*=[0-9][0-9A-Za-z_.]*/, "NAME=VERSION")

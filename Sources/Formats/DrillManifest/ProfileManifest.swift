@@ -12,7 +12,7 @@ public import StrictYAML
     public static let providers = ["containers", "qemu"]
     package static let keys = [
         "schema", "root", "provider", "needs", "production", "machines", "image", "tools", "downloads",
-        "ansible", "base", "gitops", "buckets",
+        "ansible", "base", "gitops", "buckets", "images",
         "provision", "afterBoot", "operator", "runbook", "probes", "settle", "baseline", "stores", "drills",
         "gates", "changes", "logs", "data", "logins",
     ]

@@ -5,12 +5,26 @@ package import Machines
 /// A manifest's tools in the cache: downloaded once, outside any sandbox, and checked against `tools.lock`.
 package struct ToolStore {
     let cache: Cache
-    let manifest: ProfileManifest
+    private let all: [ProfileManifest.Tool]
+    private let lockFolder: String
+    /// Whether the lock file is the user's, who must hear of an edit.
+    private let isLockCommitted: Bool
     let architecture: Architecture
 
     package init(cache: Cache, manifest: ProfileManifest, architecture: Architecture = .host) {
+        self.init(
+            cache: cache, tools: manifest.tools, lockFolder: manifest.folder, isLockCommitted: true,
+            architecture: architecture)
+    }
+
+    init(
+        cache: Cache, tools: [ProfileManifest.Tool], lockFolder: String, isLockCommitted: Bool,
+        architecture: Architecture = .host
+    ) {
         self.cache = cache
-        self.manifest = manifest
+        all = tools
+        self.lockFolder = lockFolder
+        self.isLockCommitted = isLockCommitted
         self.architecture = architecture
     }
 
@@ -18,9 +32,9 @@ package struct ToolStore {
 
     /// The folders with the programs of the machines and of the operator; a folder is named after a digest of its content.
     package func fetch(progress: BringUp) async throws -> (machines: String, operator: String) {
-        let tools = manifest.tools.filter { !$0.isForPlans }
+        let tools = all.filter { !$0.isForPlans }
         // Also try the tools for plans now, so that one run reports everything that is missing and pins everything else.
-        if try !HostFiles.isFolder(folder(of: tools, under: ToolLock(in: manifest.folder))) {
+        if try !HostFiles.isFolder(folder(of: tools, under: ToolLock(in: lockFolder))) {
             do { _ = try await fetchForPlans(progress: progress) } catch let error as DrillError {
                 progress.note("warning: drills can run, but plans cannot: \(error)")
             }
@@ -31,12 +45,12 @@ package struct ToolStore {
 
     /// The folder with the tools that only the gate `Plan` gets; nil if there are none.
     package func fetchForPlans(progress: BringUp) async throws -> String? {
-        let tools = manifest.tools.filter(\.isForPlans)
+        let tools = all.filter(\.isForPlans)
         return tools.isEmpty ? nil : try await fetch(tools, progress: progress) + "/operator"
     }
 
     private func fetch(_ tools: [ProfileManifest.Tool], progress: BringUp) async throws -> String {
-        var lock = try ToolLock(in: manifest.folder)
+        var lock = try ToolLock(in: lockFolder)
         if !HostFiles.isFolder(folder(of: tools, under: lock)) {
             let staging = try ToolStaging(in: cache)
             defer { staging.remove() }
@@ -44,10 +58,10 @@ package struct ToolStore {
                 staging: staging.folder, architecture: architecture, pins: lock.pins[platform] ?? [:],
                 progress: progress)
             let downloaded = try await download.fetch(tools)
-            let named = manifest.tools.flatMap { $0.keys(on: architecture) }
-            if try lock.admit(downloaded, keeping: named, on: platform) {
+            let named = all.flatMap { $0.keys(on: architecture) }
+            if try lock.admit(downloaded, keeping: named, on: platform), isLockCommitted {
                 progress.note(
-                    "wrote \(manifest.folder)/\(ToolLock.fileName); commit it, or the gate accepts no verdict"
+                    "wrote \(lockFolder)/\(ToolLock.fileName); commit it, or the gate accepts no verdict"
                 )
             }
             try staging.keep("tools", as: folder(of: tools, under: lock))

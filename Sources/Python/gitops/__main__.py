@@ -4,6 +4,7 @@ deploy [DRILL-FILE...] reads the project's settings as JSON, and gives the lab t
 before-change          notes the faults that the lab has already
 follow GRACE SECONDS PURPOSE
                        follows the rollout, and prints the findings as JSON
+images                 prints the images that the last `deploy` has replaced, and all that are in use, as JSON
 save                   leaves on the machines what a later `deploy` needs to go on from here
 check                  the probe: fails unless all is healthy now, and changes nothing
 logs                   prints the last lines of the pods that are not ready
@@ -27,6 +28,7 @@ from . import (
     ingress,
     leases,
     node,
+    releases,
     saved,
     servers,
     status,
@@ -60,6 +62,7 @@ def look(
         return findings
     if helps:
         findings.waiting += [f"the pods with {name} are starting again" for name in images.adapt(kube, project, pods)]
+        releases.advance(kube, project, items, pods, findings)
     accesses = leases.judge(kube, project, items, findings, helps)
     stuck, empty = volumes.findings(kube.all(*volumes.CLAIM))
     findings.failing += stuck
@@ -181,6 +184,8 @@ def main(command: str, *arguments: str) -> None:
     elif command == "follow":
         grace, seconds, purpose = arguments
         follow(Kube(), Project(recall("project")), float(grace), float(seconds), Purpose(purpose))
+    elif command == "images":
+        json.dump(releases.report(Kube()), sys.stdout)
     elif command == "save":
         saved.save(Kube(), Project(recall("project")))
     elif command == "check":

@@ -31,7 +31,8 @@ class Purpose(StrEnum):
 
 def version() -> str:
     """A digest of all that the user has given the lab."""
-    return digest([{path: one["tree"] for path, one in recall("pushed").items()}, recall("archives")])
+    built = {name: image["version"] for name, image in recall("own images").items()}
+    return digest([{path: one["tree"] for path, one in recall("pushed").items()}, recall("archives"), built])
 
 
 class State:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from pathlib import Path
 
-from . import admission, comparison, images, node, objects, postgres, repositories, servers, sync, vault
+from . import admission, comparison, images, node, objects, postgres, releases, repositories, servers, sync, vault
 from .kube import Kube, eventually
 from .project import LAB, Project, if_changed
 
@@ -33,6 +33,7 @@ def deploy(kube: Kube, project: Project, drill_files: Sequence[str]) -> None:
     if_changed("skip", project.skip, lambda: admission.enforce_skips(kube, project))
     if_changed("Git", of_node, node.wait)
     comparison.before_save(kube)
+    releases.deliver(kube, project)
     sync.begin_save(kube)
     images.restart_pods(kube, loaded)
     repositories.push_all(project, drill_files)

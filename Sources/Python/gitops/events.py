@@ -98,8 +98,7 @@ def may_write_settings(resource: Object) -> bool:
 
 
 def is_at_work(pod: Object) -> bool:
-    is_of_job = any(owner["kind"] == "Job" for owner in pod["metadata"].get("ownerReferences", []))
-    is_running_job = is_of_job and pod["status"].get("phase") == "Running"
+    is_running_job = status.is_of_job(pod) and pod["status"].get("phase") == "Running"
     return (is_running_job or status.is_starting(pod)) and not status.pod_error(pod)
 
 

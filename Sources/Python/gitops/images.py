@@ -17,8 +17,9 @@ from .project import Project, digest, recall, remembered, run
 
 # drillctl mounts both folders.
 OWN, PULLED = Path("/images/own"), Path("/images/pulled")
+PROCESSOR = "arm64" if platform.machine() == "aarch64" else "amd64"
 #: Without it, containerd also wants the 32-bit parts of an image, which no archive of one platform has.
-PLATFORM = "linux/arm64" if platform.machine() == "aarch64" else "linux/amd64"
+PLATFORM = f"linux/{PROCESSOR}"
 
 
 def full_name(image: str) -> str:
@@ -43,9 +44,9 @@ def ctr(node: str, *arguments: str, **options: Any) -> str:
     return run(*command(node, *arguments), **options)
 
 
-def tag(nodes: list[str], name: str, other: str) -> None:
+def tag(nodes: list[str], name: str, *others: str) -> None:
     for node in nodes:
-        ctr(node, "images", "tag", "--force", name, other)
+        ctr(node, "images", "tag", "--force", name, *others)
 
 
 def import_archive(nodes: list[str], archive: Path) -> list[str]:
@@ -187,7 +188,7 @@ def adapt(kube: Kube, project: Project, pods: list[Object]) -> set[str]:
 
 
 def keep_pulled(kube: Kube, project: Project) -> None:
-    own = own_images()
+    own = own_images() + [name for image in recall("own images").values() for name in image["names"]]
     for node, name, state in placed(kube.all("v1", "Pod")):
         archive = PULLED / f"{digest(name)}.tar"
         is_own = name in own or ("@" in name and own_image_for(name))

@@ -123,6 +123,8 @@ class Project:
         self.postgres_hosts: list[str] = settings.get("postgresHosts", [])
         self.follows_secrets: bool = settings["followsSecrets"]
         self.unseals_itself: bool = settings["unsealsItself"]
+        #: The images that drillctl has built or was given, as OwnImage.swift encodes them.
+        self.images: list[Object] = settings.get("images", [])
         self.stand_ins: Object = settings["standIns"]
         self.repositories = []
         for url, place in sorted(settings["repositories"].items()):

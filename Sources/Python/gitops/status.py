@@ -12,6 +12,11 @@ REFRESH = {
     "ApplicationSet": "argocd.argoproj.io/application-set-refresh",
 }
 
+#: The groups whose kinds are the same in every cluster, and those of Traefik.
+BUILT_IN = re.compile(r"[a-z]+|traefik\.io|(?!gateway\.|snapshot\.|autoscaling\.).*\.k8s\.io")
+#: ChangeBlame.swift looks for these words.
+NO_SUCH_KIND = "the cluster has no such kind"
+
 
 @dataclass
 class Findings:
@@ -83,9 +88,17 @@ def shortened(message: str) -> str:
     message = re.sub(r"^.*(?:failed exit status \d+:|rpc error: code = \w+ desc =) ", "", message)
     message = re.sub(r'error when \w+ "/[^"]*": |"" is invalid: patch: Invalid value: ".*": ', "", message)
     if re.search(r'"" not found$|Make sure the "\w+" CRD is installed', message):
-        return "the cluster has no such kind; if a skipped operator brings it, add it to `kinds` in stand-ins.yml"
+        return NO_SUCH_KIND
     message = message.removesuffix(" Use --debug flag to render out invalid YAML")
     return message if len(message) <= 280 else f"{message[:100]} … {message[-175:]}"
+
+
+def advice_on_kind(result: Object) -> str:
+    """A kind of a built-in group is misspelt, or has a version that Kubernetes has dropped."""
+    if shortened(result["message"]) != NO_SUCH_KIND or BUILT_IN.fullmatch(result.get("group") or "core"):
+        return ""
+    kind = "/".join(result[key] for key in ("group", "version", "kind"))
+    return f"; if production has its operator, add `{kind}` under `kinds` in stand-ins.yml"
 
 
 def rejection(item: Object, operation: Object) -> str | None:
@@ -97,7 +110,9 @@ def rejection(item: Object, operation: Object) -> str | None:
     if is_retrying or operation.get("phase") in ("Failed", "Error"):
         for one in dig(operation, "syncResult", "resources") or []:
             if one.get("status") == "SyncFailed":
-                return f"{label(one)}: {shortened(one['message'])}"
+                return f"{label(one)}: {shortened(one['message'])}{advice_on_kind(one)}"
+            if one.get("hookType") and one.get("hookPhase") == "Failed":
+                return f"its hook {label(one)} has failed: {shortened(one.get('message', ''))}"
         return shortened(operation.get("message", "the sync has failed"))
     if "wipe out" in (message := dig(conditions, "SyncError", "message") or ""):
         return shortened(message)
@@ -130,6 +145,10 @@ def is_starting(pod: Object) -> bool:
     return not has_ended and not all(one.get("ready") for one in status.get("containerStatuses") or [{}])
 
 
+def is_of_job(pod: Object) -> bool:
+    return any(owner["kind"] == "Job" for owner in pod["metadata"].get("ownerReferences", []))
+
+
 def why_unscheduled(pod: Object) -> str:
     """The scheduler's words, if it has found no place for the pod."""
     refusals = [one for one in pod["status"].get("conditions", []) if one.get("reason") == "Unschedulable"]
@@ -155,7 +174,7 @@ def pod_error(pod: Object) -> str | None:
         if waiting.get("reason") in ("ErrImagePull", "ImagePullBackOff"):
             return (
                 f"{container['image']} cannot be pulled: {waiting.get('message', '').rpartition(': ')[2]}; "
-                "if it is your own image, write it with `docker save` to images/NAME.tar beside profile.yml"
+                "if it is your own image, name its Dockerfile under `images` in profile.yml"
             )
         if waiting.get("reason") not in (None, "ContainerCreating", "PodInitializing"):
             return shortened(waiting.get("message") or waiting["reason"])

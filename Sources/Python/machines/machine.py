@@ -232,6 +232,13 @@ def mount_root(files: Files, further: Callable[[], None] = lambda: None) -> None
     os.fchdir(staged)
 
 
+def enter_root() -> None:
+    """Makes the working folder the root, and unmounts the host's files."""
+    check(libc.syscall(SYS_PIVOT_ROOT[os.uname().machine], b".", b"."), "pivot_root")
+    check(libc.umount2(b".", DETACH), "unmount the host's files")
+    os.chdir("/")
+
+
 def run_first_process(body: Callable[[], None]) -> NoReturn:
     """Calls `body` as the first process of the new PID namespace, and exits as that ends."""
     first = os.fork()
@@ -289,9 +296,7 @@ def boot(spec: Boot, is_trial: bool = False) -> NoReturn:
         ip("link set dev lo up", f"address add {spec['address']}/24 dev eth0", "link set dev eth0 up")
         mount_root(spec, furnish)
         os.chdir("root")
-        check(libc.syscall(SYS_PIVOT_ROOT[os.uname().machine], b".", b"."), "pivot_root")
-        check(libc.umount2(b".", DETACH), "unmount the host's files")
-        os.chdir("/")
+        enter_root()
         for path, text in shown.items():
             if os.path.exists(path):
                 own = f"/dev/.{os.path.basename(path)}"

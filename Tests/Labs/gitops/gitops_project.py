@@ -21,6 +21,13 @@ class Output:
     def __init__(self, process, file):
         self.process, self.file, self.read = process, file, 0
 
+    @classmethod
+    def of(cls, process, file):
+        """Follows a process whose output is a pipe."""
+        with file.open("w") as log:
+            subprocess.Popen(["cat"], stdin=process.stdout, stdout=log)
+        return cls(process, file)
+
     def until(self, pattern, seconds=120):
         """The first line with this pattern that has not been read."""
         deadline = time.monotonic() + seconds
@@ -83,6 +90,8 @@ def make_project(folder, world, base="one-node"):
     project = Project(folder / "factory", world)
     # These two download tools and packages, which the world does not have.
     project.said = shell(f"{DRILLCTL} init 2>&1", project.top)
+    # Its image is given as an archive.
+    project.edit(MANIFEST, "images:\n  gitea.acme.test/acme-org/webapp: clones/webapp\n", "")
     for name in ("tools", "webapp"):
         assert (folder / name / ".gate/project.yml").exists()
         shell(COMMIT, folder / name)

@@ -106,6 +106,9 @@ class Upstream(BaseHTTPRequestHandler):
 
     def do_GET(self):
         note("requests", self.path)
+        if self.path == "/v2/":
+            self.send_response(200)
+            return self.end_headers()
         *_, image, kind, name = f"//{self.path}".split("/")
         is_manifest = kind == "manifests"
         body = self.server.files.get(image if is_manifest and ":" not in name else name)

@@ -48,6 +48,8 @@ def archives():
 class Charts(Project):
     """Its `folder` is the repository `fleet`, and the other two are beside it."""
 
+    place = PLACE
+
     def __init__(self):
         for name in REPOSITORIES:
             shutil.rmtree(PLACE / name, ignore_errors=True)
@@ -60,11 +62,16 @@ class Charts(Project):
 
     def work_in(self, repository):
         """Runs the next commands in that repository."""
-        self.current_folder = PLACE / repository
+        self.current_folder = self.place / repository
+
+    def commit_in(self, repository):
+        own, self.folder = self.folder, self.place / repository
+        self.commit()
+        self.folder = own
 
     def edited_repository(self):
         status = ["git", "status", "--porcelain"]
-        return next(name for name in REPOSITORIES if subprocess.check_output(status, cwd=PLACE / name))
+        return next(name for name in REPOSITORIES if subprocess.check_output(status, cwd=self.place / name))
 
 
 @contextmanager

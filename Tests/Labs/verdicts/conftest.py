@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from charts_project import charts_project
+from releases_project import releases_project
 from user_project import Project
 
 
@@ -19,6 +20,12 @@ def new_project(tmp_path_factory):
 @pytest.fixture
 def charts():
     with charts_project() as project:
+        yield project
+
+
+@pytest.fixture
+def releases():
+    with releases_project() as project:
         yield project
 
 

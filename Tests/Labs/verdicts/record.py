@@ -86,8 +86,9 @@ def source_of(lab, scratch):
 @pytest.mark.parametrize("name", [name for name in CASES if "lab" in CASES[name]])
 def test_record(name, new_project, tmp_path, request):
     entry = CASES[name]
-    if entry["lab"] == "charts":
-        project = request.getfixturevalue("charts")
+    has_clones = entry["lab"] in ("charts", "releases")
+    if has_clones:
+        project = request.getfixturevalue(entry["lab"])
     else:
         project = new_project(source_of(entry["lab"], tmp_path / "source"))
     manifest = next(project.folder.glob("drills/*/profile.yml"), None)
@@ -106,10 +107,10 @@ def test_record(name, new_project, tmp_path, request):
         changes = importlib.import_module(f"{entry['lab']}_changes").CHANGES
     if "base" in entry:
         office_changes.make(entry["base"], project, changes)
-        project.commit()
+        project.commit_in(project.edited_repository()) if has_clones else project.commit()
     if "change" in entry:
         office_changes.make(entry["change"], project, changes)
-        if entry["lab"] == "charts":
+        if has_clones:
             project.work_in(entry.get("from") or project.edited_repository())
         project.drillctl("apply", "--record", tmp_path, *(f"--may-differ={one}" for one in entry.get("mayDiffer", [])))
     else:

@@ -96,6 +96,34 @@ struct ChecksTests {
         #expect(try lacking(with: Verdict.ChangeVariant.allCases) == 0)
     }
 
+    @Test(arguments: [(true, false), (false, false), (true, true)])
+    func `a change that leaves each image as it was needs no other run`(changesNothing: Bool, isAsked: Bool)
+        throws
+    {
+        let configuration = try Self.configuration(
+            "{lab: {vault: [Apply, Canary]}}\nbadNightMustPass: [Apply]")
+        let verdict = Self.passed("Apply") {
+            $0.change = .init()
+            $0.change?.changesNothing = changesNothing
+        }
+        let decision = try decide(
+            Self.play, by: configuration, checks: [verdict], asked: isAsked ? [.vault] : [])
+        #expect(
+            (decision.drills.map(\.drill) == ["Apply"] && decision.isAccepted) == (changesNothing && !isAsked)
+        )
+    }
+
+    @Test(arguments: [true, false])
+    func `only an image from an archive needs an approval`(isFromArchive: Bool) throws {
+        let verdict = Self.passed("Apply") {
+            $0.change = .init()
+            $0.change?.images = [
+                .init(name: "shop", before: "sha256:1", after: "sha256:2", isFromArchive: isFromArchive)
+            ]
+        }
+        #expect(try decide(verdict).isAccepted == !isFromArchive)
+    }
+
     private static let onRealData = ChangeCase(afterDrill: "RealBackup")
 
     private func decide(_ checks: ProvenVerdict..., policy: String = "") throws -> Decision {

@@ -8,7 +8,7 @@ import Testing
 struct ChangedAppsTests {
     /// The apps of a recorded change, after an edit of its surveys.
     private func apps(
-        of name: String = "charts-ok-tag", inBoth: (inout LabSurvey) -> Void = { _ in },
+        of name: String = "charts-ok-tag", users: [String] = [], inBoth: (inout LabSurvey) -> Void = { _ in },
         after edit: (inout LabSurvey) -> Void = { _ in }
     ) async throws -> ChangedApps? {
         let record = try await ReplayTests.record(name)
@@ -20,7 +20,7 @@ struct ChangedAppsTests {
         var survey = SurveyRecord(before: before, plainRuns: recorded.plainRuns)
         survey.origins = recorded.origins
         survey.readings = [.init(after, length: 0, wait: recorded.readings[0].wait)]
-        return survey.changedApps(by: try #require(record.rules))
+        return survey.changedApps(by: try #require(record.rules), usersOfImages: users)
     }
 
     @Test(arguments: [
@@ -41,6 +41,17 @@ struct ChangedAppsTests {
         async throws
     {
         #expect(try await apps(of: name) == nil)
+    }
+
+    @Test(arguments: [
+        (["Deployment links/links", "CronJob links/links-backup", "Application links"], true),
+        (["Deployment shop/shop", "CronJob links/links-backup"], false), (["StatefulSet links/cache"], false),
+        (["Deployment links/links", "Application links", "Application shop"], false),
+    ])
+    func `a new image is a change of one app unless another one shares it`(users: [String], isOfOneApp: Bool)
+        async throws
+    {
+        #expect(try await (apps(users: users) != nil) == isOfOneApp)
     }
 
     @Test func `an init container counts if it changes, or may read a changed setting`() async throws {

@@ -20,10 +20,14 @@ package struct LabRevisions: Sendable {
 
     /// Checks the bases out; ``remove()`` must follow.
     ///
-    /// - Parameter here: The top folder of the repository that the user is in, whose base is `base`.
+    /// - Parameters:
+    ///   - here: The top folder of the repository that the user is in, whose base is `base`.
+    ///   - mayBeSame: Whether the change is more than its files, so that none has to differ.
     /// - Throws: `DrillError` if there is no such base, or if nothing differs.
-    package init(of profile: ManifestProfile, in checkout: Checkout, since base: String, here: String?) throws
-    {
+    package init(
+        of profile: ManifestProfile, in checkout: Checkout, since base: String, here: String?,
+        mayBeSame: Bool = false
+    ) throws {
         let all = profile.profileFiles.clones
         let own = all.first { $0.tree.folder == here }
         if own == nil, let here, here != (try? WorkingTree.top(around: checkout.path)),
@@ -41,7 +45,7 @@ package struct LabRevisions: Sendable {
             remove()
             throw error
         }
-        guard files.isEmpty, !hasOtherCollections else { return }
+        guard files.isEmpty, !hasOtherCollections, !mayBeSame else { return }
         remove()
         let place = own?.tree.folder ?? "profile \(profile.name)"
         let others = all.isEmpty ? "" : ", and the lab's other repositories have no uncommitted edits"

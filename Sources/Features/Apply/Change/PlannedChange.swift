@@ -23,7 +23,8 @@ package struct PlannedChange: Sendable {
             if states.contains(file) { return false }
             return inputs.includes(file) || !(isPlanned(file) || file.hasSuffix(".md"))
         }
-        guard change.files.contains(where: isPlanned), !change.files.contains(where: needsLab),
+        guard change.images.new.isEmpty, change.files.contains(where: isPlanned),
+            !change.files.contains(where: needsLab),
             !roots.contains(where: \.runsCommands)
         else { return nil }
         self.profile = profile
@@ -33,6 +34,7 @@ package struct PlannedChange: Sendable {
 
     /// Plans the changed code in a sandbox that has the base's files.
     package func review(in run: CheckRun) async throws {
+        await run.note("The change was only planned. Nothing was applied, and no machine was started.")
         let sandbox = run.system.sandbox
         try await OperatorHome.fill(in: profile.testbed(in: sandbox))
         let testbed = try await Rollout(of: files, in: profile).deliver(to: sandbox)

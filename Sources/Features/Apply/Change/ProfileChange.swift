@@ -15,7 +15,7 @@ package import Surveys
 package struct ProfileChange: Sendable {
     package let base: String
     /// The profile as the base has it.
-    package let before: ManifestProfile
+    package private(set) var before: ManifestProfile
     /// The files that differ, relative to the profile's files.
     package let files: [String]
     /// The losses that are meant, as in a case's `mayDiffer`.
@@ -23,7 +23,11 @@ package struct ProfileChange: Sendable {
     /// What the lab ignores, once ``foresee(on:progress:)`` has found that out.
     var ignored: IgnoredRecord?
     private(set) var after: ManifestProfile
+    /// Why an image could not be built, once ``buildImages(given:progress:)`` has tried that.
+    private(set) var buildFailure: Objection?
     private var rollout: Rollout
+    /// Whether `provision` must run again, whatever the files are.
+    private var provisions = false
     private let slowdown: Int
     let cache: Cache
     /// The title of the section that makes the change; nil if changed files do.
@@ -54,10 +58,48 @@ package struct ProfileChange: Sendable {
         self.after = after
         slowdown = environment.provider.slowdown
         cache = environment.cache
-        rollout = Rollout(
-            of: files, in: after,
-            provisions: bases.hasOtherCollections
-                || unchanged.manifest.provisioningKeys != after.manifest.provisioningKeys)
+        provisions =
+            bases.hasOtherCollections
+            || unchanged.manifest.provisioningKeys != after.manifest.provisioningKeys
+        rollout = Rollout(of: files, in: after, provisions: provisions)
+    }
+
+    /// Builds the images of both revisions, unless the cache has them; `given` are those of `--image`.
+    mutating func buildImages(given: [OwnImage], progress: BringUp) async throws {
+        do { before = try await before.withImages(from: cache, progress: progress) } catch let failure
+            as BuildFailure
+        {
+            var explanation: Explanation = "in the base, \(failure)"
+            if !failure.lacksDownload {
+                explanation.next = "Name the revision that production runs with --base."
+            }
+            buildFailure = .unproven(.check, explanation)
+            return
+        }
+        do {
+            after = try await after.withImages(from: cache, progress: progress, given: given)
+        } catch let failure as BuildFailure {
+            buildFailure =
+                failure.lacksDownload
+                ? .unproven(.check, failure.explanation) : .failed(.check, failure.explanation)
+            return
+        }
+        rollout = Rollout(of: files, in: after, provisions: provisions, hasNewImages: !images.new.isEmpty)
+    }
+
+    var images: ImageChange { ImageChange(before: before, after: after) }
+
+    /// What the lab says of the images that the change has replaced.
+    func replacedImages(in sandbox: Sandbox) async throws -> [ReplacedImage] {
+        guard !images.new.isEmpty else { return [] }
+        let testbed = try after.testbed(in: sandbox)
+        guard let gitOps = after.gitOps else { return try await DockerImages.replacements(in: testbed) }
+        return try await gitOps.images(in: testbed).replaced
+    }
+
+    func report(on image: ReplacedImage) -> Verdict.ChangeReport.Image {
+        let isGiven = after.images.contains { $0.files == nil && image.isOf($0) }
+        return .init(name: image.name, before: image.before, after: image.after, isFromArchive: isGiven)
     }
 
     /// The change that a section makes in the running lab; no file differs.
@@ -85,7 +127,8 @@ package struct ProfileChange: Sendable {
         back.after = before
         back.rollout = Rollout(
             of: files, in: before,
-            provisions: before.manifest.provisioningKeys != after.manifest.provisioningKeys)
+            provisions: before.manifest.provisioningKeys != after.manifest.provisioningKeys,
+            hasNewImages: !images.new.isEmpty)
         return back
     }
 
@@ -107,7 +150,7 @@ package struct ProfileChange: Sendable {
             schema: max(before.manifest.version, after.manifest.version),
             drills: Dictionary(grouping: after.cases.filter(\.realBackups.isEmpty), by: \.declared.drill)
                 .mapValues { Targets(joining: $0.map(\.targets)) },
-            fileCount: files.count)
+            fileCount: files.count + after.images.count { $0.files == nil })
         record.clientProbes = after.manifest.clientProbes(sharedWith: before.manifest)
         record.ignored = ignored
         return record
@@ -171,16 +214,26 @@ package struct ProfileChange: Sendable {
         // An Application that the change removes has deployed its files until now.
         let deployedBefore = try await before.gitOps?.deployedPaths(
             of: before, in: before.testbed(in: sandbox))
+        let archived = try await ArchivedImages(of: after, for: files)
+        let usedBefore = archived == nil ? [] : try await imagesInUse(in: sandbox)
         try await rollout.apply(in: sandbox, downloads: downloads, progress: progress) {
             opened.watch(files, in: "\($0.root.home)/lab")
         }
         let deployedNow = try await after.gitOps?.deployedPaths(of: after, in: after.testbed(in: sandbox))
         let deployed = deployedBefore.flatMap { old in deployedNow.map { old + $0 } }
-        return UnappliedFiles(
+        let unapplied = UnappliedFiles(
             before: before, after: after, unopened: opened.unopened(), deployed: deployed,
             plays: try PlaySource.all(in: sandbox)
         )
         .among(files)
+        let left = try await images.correcting(unapplied, by: replacedImages(in: sandbox))
+        guard let archived else { return left }
+        let newTags = try await imagesInUse(in: sandbox).subtracting(usedBefore).map(ImageName.init)
+        return archived.correcting(left, brought: newTags + images.new.map(\.name))
+    }
+
+    private func imagesInUse(in sandbox: Sandbox) async throws -> Set<String> {
+        try await after.gitOps?.images(in: after.testbed(in: sandbox)).inUse ?? []
     }
 
     package func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem {

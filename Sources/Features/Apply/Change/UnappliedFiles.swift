@@ -55,7 +55,7 @@ struct UnappliedFiles {
         func text(_ key: String, _ profile: ManifestProfile) -> String? {
             (try? profile.manifest.document.anyMapping())?[key]?.canonicalText
         }
-        return (after.gitOps == nil ? ["provision", "ansible"] : ["gitops"]).contains {
+        return (after.gitOps == nil ? ["provision", "ansible", "images"] : ["gitops", "images"]).contains {
             text($0, before) != text($0, after)
         }
     }
@@ -100,6 +100,16 @@ struct UnappliedFiles {
     }
 }
 
+extension ManifestProfile {
+    /// Whether a chart or a kustomization names a path outside its folder, so that it may read any file.
+    var leadsOutOfFolders: Bool {
+        ((manifest.files.tree?.paths ?? []) + filesOfClones).contains { path in
+            ["kustomization.yaml", "kustomization.yml", "Chart.yaml"].contains(path.fileName)
+                && HostFiles.text(profileFiles.hostPath(of: path))?.contains("../") == true
+        }
+    }
+}
+
 extension GitOps {
     /// The files and folders that its Applications read, each relative to its repository; nil if they may read any.
     func deployedPaths(of profile: ManifestProfile, in testbed: Testbed) async -> [String]? {
@@ -108,13 +118,7 @@ extension GitOps {
                 | select(.metadata.annotations["argocd.argoproj.io/skip-reconcile"] != "true") | .spec | (.sources // [.source])[]
                 | (.path // empty), (.path as $path | .helm.valueFiles[]? | if test("^[$/]") then sub("^[^/]*"; "") else "\($path)/\(.)" end)'
             """#
-        // These can lead to any other folder.
-        let leadsElsewhere = ((profile.manifest.files.tree?.paths ?? []) + profile.filesOfClones).contains {
-            path in
-            ["kustomization.yaml", "kustomization.yml", "Chart.yaml"].contains(path.fileName)
-                && HostFiles.text(profile.profileFiles.hostPath(of: path))?.contains("../") == true
-        }
-        guard !leadsElsewhere,
+        guard !profile.leadsOutOfFolders,
             let printed = try? await testbed.output(of: ["bash", "-o", "pipefail", "-c", script])
         else { return nil }
         let paths = (printed.split(separator: "\n").map(String.init) + settings.roots + settings.applied).map

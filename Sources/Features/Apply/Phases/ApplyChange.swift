@@ -2,6 +2,7 @@ import Boundary
 import DrillEngine
 import Evidence
 import Judges
+import LabInfrastructure
 import Ledger
 import Machines
 import Surveys
@@ -60,6 +61,13 @@ struct ApplyChange: Phase {
             let isOrdinaryRun = record.draft.badNight == nil
             if isOrdinaryRun { record.change?.notApplied = unappliedFiles }
             return change.summary
+        }
+        // The images may explain a failure, so they are recorded after one too.
+        try await record.doubtOnError(cause, "it is not known which images the lab has got") { record in
+            let replaced = try await change.replacedImages(in: lab.system.sandbox)
+            guard !replaced.isEmpty else { return }
+            record.change?.images = replaced.map(change.report)
+            record.change?.usersOfImages = replaced.flatMap(\.users)
         }
     }
 

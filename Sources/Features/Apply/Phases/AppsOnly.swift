@@ -12,7 +12,7 @@ struct FindChangedApps: Phase {
         guard let rules = record.rules, rules.skipRestart == nil, !lab.secretStore.hasChanged() else {
             return
         }
-        let apps = record.survey?.changedApps(by: rules)
+        let apps = record.survey?.changedApps(by: rules, usersOfImages: record.change?.usersOfImages ?? [])
         record.change?.apps = apps
     }
 }

@@ -8,10 +8,25 @@ struct GitOpsDraft {
     let reading: ApplicationsReading
     var base = BuiltInBase.oneNode
     var runbook: String?
+    var images = ImagesDraft()
 
     private static let applicationsFile = "applications.yaml"
 
     private var roots: [String] { reading.roots + applications.map { "\(folder)/\($0.name)" } }
+
+    /// Production's images that are not built.
+    private var archived: [String] { reading.ownImages.filter { !images.builds($0) } }
+
+    private var downloadHosts: [String] {
+        (reading.hosts + images.registries.filter { !isProductions($0) }).distinct
+    }
+
+    private func isProductions(_ registry: String) -> Bool {
+        let host = String(registry.prefix { $0 != ":" })
+        return (reading.production + reading.networks).contains {
+            ProfileManifest.DownloadsEntry.matches($0, host)
+        }
+    }
 
     /// The file that stands in for production's Applications, if the repository has only charts.
     var applications: [(name: String, text: String)] {
@@ -32,7 +47,7 @@ struct GitOpsDraft {
         gitOps += Self.mapping(
             "postgres",
             Self.list("hosts", reading.postgresHosts) + Self.list("apply", reading.postgresFolders))
-        let hosts = reading.hosts.filter { !$0.contains(":") && $0.contains(where: \.isLetter) }
+        let hosts = downloadHosts.filter { !$0.contains(":") && $0.contains(where: \.isLetter) }
         let sets = hosts.map { HostSet(having: $0)?.rawValue ?? $0 }.distinct
         let lines: [[String]] = [
             [
@@ -41,6 +56,7 @@ struct GitOpsDraft {
                 "schema: 4", "root: ../..", "base: \(base)  # one-node or three-nodes",
             ],
             Self.mapping("gitops", gitOps),
+            images.manifest,
             Self.mapping("runbook", runbook.map { ["path: \($0)", "reading: wide"] } ?? []),
             reading.buckets.isEmpty
                 ? []
@@ -67,7 +83,7 @@ struct GitOpsDraft {
             }.joined()
         }
         let variables = Self.entries(reading.variables).map { "\n  \($0)" }.joined()
-        let images = reading.ownImages.map { "#   \($0)\n" }.joined()
+        let images = archived.map { "#   \($0)\n" }.joined()
         let saving =
             "\n# The images of production's registry. Save your build of each to \(GitOps.imagesFolder)/NAME.tar.\n"
         let delivery =
@@ -110,7 +126,7 @@ struct GitOpsDraft {
             line("PostgreSQL", reading.postgresHosts), line("applied to PostgreSQL", reading.postgresFolders),
             line("applied to Vault", reading.vaultFolders),
             reading.leftOut.sorted(by: <).map { "not applied: \($0), because \($1)" },
-            line("buckets", reading.buckets), line("runbook", [runbook].compactMap(\.self)),
+            images.choices, line("buckets", reading.buckets), line("runbook", [runbook].compactMap(\.self)),
         ]
         let notes: [[String]] = [
             reading.problems,
@@ -137,10 +153,14 @@ struct GitOpsDraft {
                 reading.unread),
             line(
                 "add these to `downloads.mirrors`, unless they are production's",
-                reading.hosts.filter { $0.contains(":") || !$0.contains(where: \.isLetter) }),
+                downloadHosts.filter { $0.contains(":") || !$0.contains(where: \.isLetter) }),
             line(
                 "these images are production's, so `docker save` yours to \(folder)/\(GitOps.imagesFolder)/NAME.tar",
-                reading.ownImages),
+                archived),
+            images.questions,
+            line(
+                "no sandbox reaches production's registry, so give a Dockerfile's `FROM` a public name in place of",
+                images.registries.filter(isProductions)),
             ["to draft drills, run `drillctl up`, and then `drillctl init` again"],
         ]
         return NewProject.Result(choices: choices.flatMap(\.self), notes: notes.flatMap(\.self))

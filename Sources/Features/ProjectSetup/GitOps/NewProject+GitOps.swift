@@ -1,3 +1,4 @@
+import Boundary
 import DrillManifest
 import Foundation
 import LabInfrastructure
@@ -42,7 +43,9 @@ extension NewProject {
         // A page with the default name counts as the runbook, so its sections need waivers or `validate` complains.
         let (found, skipped) = try runbooks(
             named: nil, among: tree.paths.filter { $0 == RunbookSettings().path })
-        let draft = GitOpsDraft(folder: folder, reading: reading, base: base, runbook: found.first?.path)
+        let draft = GitOpsDraft(
+            folder: folder, reading: reading, base: base, runbook: found.first?.path,
+            images: try images(of: reading))
         let waivers = found.flatMap(\.procedures).map { MapDraft.waiver(name, $0.title) }
         var result = draft.result
         result.notes += skipped
@@ -62,5 +65,23 @@ extension NewProject {
             map: ProjectDraft.map(rows: [], waivers: waivers),
             runbook: runbook,
             adding: result)
+    }
+
+    private func images(of reading: ApplicationsReading) throws -> ImagesDraft {
+        func place(_ folder: String) -> String {
+            folder == "." ? "." : SeededClone.place(of: folder.fileName)
+        }
+        var hostPaths: [String: String] = [:]
+        for folder in Set(reading.repositories.values) {
+            let own = try folder == "." ? tree : WorkingTree(of: "\(tree.folder)/\(folder)")
+            for path in own.paths {
+                hostPaths[folder == "." ? path : "\(place(folder))/\(path)"] = "\(own.folder)/\(path)"
+            }
+        }
+        let dockerfiles = Dockerfiles(
+            among: hostPaths.keys.sorted(), repositories: reading.repositories.mapValues(place))
+        return ImagesDraft(of: reading.ownImages, among: dockerfiles) {
+            hostPaths[$0].flatMap(HostFiles.text)
+        }
     }
 }

@@ -55,7 +55,24 @@ package struct LabFiles {
         let byPlace = paths.filter { materials.contains(materials.path($0)) }
         guard materials.isUsers else { return byPlace }
         let rebuilding = paths.filter(rebuilding().includes).filter { $0 != beside("parity.yml") }
-        return Set(byPlace + rebuilding + markdown(mentionedIn: byPlace)).sorted()
+        return Set(byPlace + rebuilding + markdown(mentionedIn: byPlace) + sourcesOfImages).sorted()
+    }
+
+    /// The files and folders of a project that the build of an image never gets, since they only describe drills.
+    package static func outsideImages(of manifest: YAMLNode) -> [String] {
+        let runbook = try? manifest.anyMapping()["runbook"]?.anyMapping()["path"]?.string()
+        return ["drills", ".gate", "evidence", "RECOVERY_MAP.md", runbook ?? "CLUSTER_RECOVERY.md"]
+    }
+
+    /// The files in the contexts of the manifest's `images`, since a build may copy Markdown too.
+    private var sourcesOfImages: [String] {
+        guard let manifest, let entries = try? manifest.anyMapping()["images"]?.entries() else { return [] }
+        let contexts = entries.compactMap {
+            try? ((try? $0.value.anyMapping()["context"]) ?? $0.value).string()
+        }
+        .map { $0.split(separator: "/").filter { $0 != "." }.joined(separator: "/") }
+        let outside = Self.outsideImages(of: manifest)
+        return paths.filter { (contexts.contains("") || $0.lies(in: contexts)) && !$0.lies(in: outside) }
     }
 
     /// The cases, probes, stores and fidelity gates; nil without a manifest.

@@ -83,6 +83,28 @@ extension Verdict {
             }
         }
 
+        /// An image that the change has put in the place of another one.
+        package struct Image: Codable, Sendable, Equatable {
+            package let name: String
+            /// The ids, as `docker images` shows them; the first is absent if the base had no such image.
+            package let before: String?, after: String
+            /// Whether it came from `apply --image`, so that nothing binds it to its source.
+            package let isFromArchive: Bool
+
+            package init(name: String, before: String?, after: String, isFromArchive: Bool) {
+                self.name = name
+                self.before = before
+                self.after = after
+                self.isFromArchive = isFromArchive
+            }
+
+            package var effect: Effect {
+                let ids = [before, after].compactMap { $0?.trimmingPrefix("sha256:").prefix(12) }
+                return Effect(
+                    before == nil ? .added : .changed, "image \(name)", ids.joined(separator: " → "))
+            }
+        }
+
         /// The effects of the change, with the losses first.
         package var effects: [Effect] = []
         /// The entries that were given with `--may-differ`.
@@ -90,6 +112,10 @@ extension Verdict {
         package var notApplied: [UnappliedFile] = []
         /// True if no changed file has taken any effect; otherwise absent.
         package var appliesNothing: Bool?
+        /// True if only source has changed, and every image is the same; otherwise absent.
+        package var changesNothing: Bool?
+        /// Absent if the change has replaced no image.
+        package var images: [Image]?
         /// For each plan that changes DNS, the digest of those changes; absent if there is no such plan.
         package var planDigests: [String]?
         /// The drills that restore data which the change touched, each with the names of that data.

@@ -33,6 +33,7 @@ extension PromotionGate {
     }
 
     private func casesRequiredByPolicy(after plain: RequiredRun.Case) -> [ChangeCase] {
+        guard plain.applied?.change?.changesNothing != true else { return [] }
         var required: [ChangeCase] = []
         // If no changed file could take effect in the lab, a bad night has nothing to test.
         let noFileTookEffect = plain.applied?.change?.appliesNothing == true
@@ -73,6 +74,9 @@ extension PromotionGate {
         if drillCase.changeCase == .plain {
             let gaps = unappliedFilesAndLeftoverJobs(of: verdict, in: profile)
             result.toApprove += gaps.toApprove
+            result.toApprove += (change.images ?? []).filter(\.isFromArchive).map {
+                "the image \($0.name) (\($0.after)) came from an archive, and was not built from these files"
+            }
             result.warnings += gaps.warnings
         }
         if !result.toApprove.isEmpty, !isOutcomeApproved {
@@ -138,6 +142,14 @@ extension PromotionGate {
             }
         }
         return notes
+    }
+
+    /// The profiles whose `Apply` has shown that each image and each chart is as it was, so that no drill could differ.
+    func unchangedProfiles(by checks: [RequiredRun], in classification: Classification) -> Set<String> {
+        // `Apply` does not look at a file that belongs to no profile.
+        guard !classification.classes.contains(where: classification.sharedFileTouches) else { return [] }
+        return Set(
+            checks.filter { $0.isApply && $0.countedVerdict?.change?.changesNothing == true }.map(\.profile))
     }
 
     /// Finds and judges the drills that restore the data touched by the change.

@@ -44,8 +44,12 @@ struct PromotionGate: Sendable {
         }
         let classification = Classification(of: change, by: configuration)
         let classes = classification.classes.union(asked).sorted()
-        let checks = requiredChecks(for: classes, in: classification)
-        let drills = requiredDrills(for: classes, in: classification)
+        let allChecks = requiredChecks(for: classes, in: classification)
+        let unchanged = asked.isEmpty ? unchangedProfiles(by: allChecks, in: classification) : []
+        let checks = allChecks.filter { $0.isApply || !unchanged.contains($0.profile) }
+        let drills = requiredDrills(for: classes, in: classification).filter {
+            !unchanged.contains($0.profile)
+        }
         let allPathsToApprove = (classification.pathsToApprove + pathsToApprove).distinct
         let reasons =
             classification.problems + missingApproval(of: allPathsToApprove)

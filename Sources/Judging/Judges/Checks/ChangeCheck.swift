@@ -72,7 +72,13 @@ struct ChangeCheck {
         report.notApplied = change.notApplied
         if change.appliesNothing { report.appliesNothing = true }
         report.planDigests = record.draft.change?.planDigests
-        report.effects = (record.draft.change?.effects ?? []) + (summary?.effects ?? [])
+        report.changesNothing = change.changesNothing
+        report.images = change.images
+        let ofLab = summary?.effects ?? []
+        let losses = ofLab.prefix { [.lost, .notSeen, .declared].contains($0.kind) }
+        report.effects =
+            (record.draft.change?.effects ?? []) + losses + (change.images ?? []).map(\.effect)
+            + ofLab.dropFirst(losses.count)
         report.restoringDrills = summary?.restoringDrills(among: change.drills) ?? [:]
         report.realBackupDrills = summary?.realBackupDrills(in: record)
         report.databases = summary?.databases
@@ -119,6 +125,7 @@ struct ChangeCheck {
     /// An objection if no changed file took effect, or if the lab skipped Ansible plays that production will run.
     var nothingApplied: [Objection] {
         if let missed = MissedPlays.objection(to: change.notApplied) { return [missed] }
+        if let unbuilt = UnbuiltImage.objection(to: change.notApplied) { return [unbuilt] }
         guard change.appliesNothing else { return [] }
         let facts =
             ["no changed file can take effect in the lab"] + Self.groups(of: change.notApplied).map(\.words)

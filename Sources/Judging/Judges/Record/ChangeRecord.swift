@@ -47,6 +47,12 @@ package struct ChangeRecord: Codable, Sendable {
     package var ignored: IgnoredRecord?
     /// The workloads of Kubernetes; nil if the lab has no cluster.
     package var workloads: WorkloadRecord?
+    /// The images that the change has replaced; nil if there are none.
+    package var images: [Verdict.ChangeReport.Image]?
+    /// What uses these images, such as `Deployment shop/shop`.
+    package var usersOfImages: [String]?
+    /// True if the builds have shown that the change leaves production as it is.
+    package var changesNothing: Bool?
     /// The apps to which the later checks were limited; nil if the change has got all checks.
     package var apps: ChangedApps?
     /// The Deployments of ``apps`` that have got new pods, in place of a reboot.

@@ -101,11 +101,11 @@ package struct SurveyRecord: Codable, Sendable {
     }
 
     /// The apps whose own objects are all that an applied change has touched; nil if it has done more, or lost anything.
-    package func changedApps(by rules: RecoveryRules) -> ChangedApps? {
+    package func changedApps(by rules: RecoveryRules, usersOfImages: [String] = []) -> ChangedApps? {
         guard let after = readings.first?.after else { return nil }
         let comparison = compare(after, at: 0, by: rules)
         guard !comparison.hasFindings, comparison.declared.isEmpty else { return nil }
-        return harmlessEffects.flatMap(ChangedApps.init)
+        return harmlessEffects.flatMap { ChangedApps($0, usersOfImages: usersOfImages) }
     }
 
     /// Whether the recovery changed the lab's set-up, which means its settings, accounts or roles.

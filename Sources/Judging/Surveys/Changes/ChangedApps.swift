@@ -8,7 +8,9 @@ package struct ChangedApps: Codable, Sendable, Equatable {
     package let deployments: [String]
 
     /// Returns nil if the change reaches further, or has removed something.
-    package init?(_ effects: HarmlessEffects) {
+    ///
+    /// - Parameter usersOfImages: What uses an image that the change has replaced, such as `CronJob shop/backup`.
+    package init?(_ effects: HarmlessEffects, usersOfImages: [String] = []) {
         guard effects.last.unread.isEmpty, effects.leavesMachinesAlone else { return nil }
         let cluster = Cluster(before: effects.first.kubernetesFields, after: effects.last)
         var namespaces: Set<String> = []
@@ -18,6 +20,18 @@ package struct ChangedApps: Codable, Sendable, Equatable {
                 cluster.isOfAnApp(object.namespace), let affected = cluster.deployments(affectedBy: object)
             else { return nil }
             namespaces.insert(object.namespace)
+            deployments.formUnion(affected)
+        }
+        // An image that several Applications or namespaces share is no part of one app.
+        let users = usersOfImages.filter { !$0.hasPrefix("Application ") }.map(NamespacedObject.init(titled:))
+        guard usersOfImages.count - users.count <= 1, Set(users.map { $0?.namespace }).count <= 1 else {
+            return nil
+        }
+        for user in users {
+            guard let user, cluster.isOfAnApp(user.namespace),
+                let affected = cluster.deployments(affectedBy: user)
+            else { return nil }
+            namespaces.insert(user.namespace)
             deployments.formUnion(affected)
         }
         guard !namespaces.isEmpty else { return nil }
@@ -69,9 +83,12 @@ private struct NamespacedObject {
             case .cronJob: "CronJob \(item.name)"
             default: nil
             }
-        guard item.place == "kubernetes", let match = title?.wholeMatch(of: /(\S+) ((\S+)\/\S+)/) else {
-            return nil
-        }
+        guard item.place == "kubernetes", let title else { return nil }
+        self.init(titled: title)
+    }
+
+    init?(titled title: String) {
+        guard let match = title.wholeMatch(of: /(\S+) ((\S+)\/\S+)/) else { return nil }
         kind = String(match.1)
         name = String(match.2)
         namespace = String(match.3)

@@ -4,6 +4,8 @@ import DrillEngine
 struct AccessLog {
     /// The requests, summed up by host, port and outcome.
     let record: DownloadRecord
+    /// The allowed hosts that gave no answer to some request, each as `HOST:PORT`.
+    private(set) var unreachable: Set<String> = []
 
     /// - Parameter unresolved: Names that the sandbox's resolver refused, each with the rule that applies to it.
     init(_ text: String, unresolved: [(name: String, rule: DownloadRule)] = []) {
@@ -22,6 +24,7 @@ struct AccessLog {
             let rule = DownloadRule(rawValue: fields[0])?.rawValue
             let host = fields[4]
             let outcome = rule != nil ? "refused" : (200..<400).contains(status) ? "fetched" : "failed"
+            if rule == nil, (502...504).contains(status) { unreachable.insert("\(host):\(port)") }
             let key = "\(host) \(port) \(rule ?? outcome)"
             let place = places[key] ?? entries.count
             if place == entries.count {

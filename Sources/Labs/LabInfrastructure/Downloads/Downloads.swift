@@ -96,6 +96,22 @@ package struct Downloads {
         if proxy != nil { try seen.record.save(in: sandbox) }
     }
 
+    /// Allows the downloads at a site without machines while `work` runs; also returns a sentence for each that it has not got.
+    func offer<Value>(at site: Site, to work: () async throws -> Value) async throws -> (
+        Value, unreached: [String]
+    ) {
+        let network = SandboxNetwork(at: site)
+        try await network.resolve(names)
+        let proxy = try await network.allow(configuration)
+        let result: Result<Value, any Error>
+        do { result = .success(try await work()) } catch { result = .failure(error) }
+        await network.stop()
+        let seen = await log(of: proxy, unknownNames: network.resolver?.unknownNames ?? [])
+        return (
+            try result.get(), seen.refusals + seen.unreachable.sorted().map { "got no answer from \($0)" }
+        )
+    }
+
     /// Limits the machines' downloads to what is allowed during drills.
     private func withdraw(_ settings: ProxySettings?, from testbed: Testbed, progress: BringUp) async throws {
         try await testbed.sandbox.network.allow(duringDrills)

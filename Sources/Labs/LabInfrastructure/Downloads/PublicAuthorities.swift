@@ -26,6 +26,9 @@ package struct PublicAuthorities {
         }
     }
 
+    /// All of them in one text; empty unless they were collected.
+    var bundle: String { HostFiles.text("\(folder)/ca-certificates.crt") ?? "" }
+
     /// Adds a certificate of the sandbox's own, which is then also `/etc/ssl/certs/NAME.pem`.
     package func include(_ certificate: String, as name: String) async throws {
         try HostFiles.write(certificate, to: "\(folder)/\(name).pem")

@@ -24,6 +24,11 @@ package struct GitOps: Sendable {
         let hosts: [String]
     }
 
+    package struct Images: Decodable, Sendable {
+        package let replaced: [ReplacedImage]
+        package let inUse: Set<String>
+    }
+
     /// Why a rollout is followed, which decides what is checked beside the Applications and their pages.
     package enum Purpose: String, Sendable {
         /// A lab is brought up.
@@ -69,10 +74,10 @@ package struct GitOps: Sendable {
                 + ["kube.py", "provisioner.py", "volumes.py"].map { ($0, "\(programs)/\($0)") })
     }
 
-    package let settings: GitOpsSettings
+    package var settings: GitOpsSettings
     /// The purpose of the rollout that `apply` follows.
     package let change: Purpose
-    private let images: String
+    private let archiveFolder: String
 
     /// - Parameter original: If the files are a copy, their original folder, which has the images that git ignores.
     package init(_ node: YAMLNode, of manifest: ProfileManifest, files: ProfileFiles, original: String?)
@@ -81,9 +86,10 @@ package struct GitOps: Sendable {
         let folder = URL(filePath: manifest.folder).standardizedFileURL.path
         settings = try GitOpsSettings(node, of: manifest, in: folder, files: files, original: original)
         change = manifest.version.judgesChangesBySurvey ? .change : .lenientChange
-        images = "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
-        guard (try? FileManager.default.destinationOfSymbolicLink(atPath: images)) == nil else {
-            throw node.error("\(images) is a link, which is never followed; make it a folder")
+        archiveFolder =
+            "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
+        guard (try? FileManager.default.destinationOfSymbolicLink(atPath: archiveFolder)) == nil else {
+            throw node.error("\(archiveFolder) is a link, which is never followed; make it a folder")
         }
     }
 
@@ -97,14 +103,16 @@ package struct GitOps: Sendable {
 
     /// The host's paths of the user's image archives.
     package var archives: [String] {
-        ((try? FileManager.default.contentsOfDirectory(atPath: images)) ?? []).filter { $0.hasSuffix(".tar") }
-            .map { "\(images)/\($0)" }
+        ((try? FileManager.default.contentsOfDirectory(atPath: archiveFolder)) ?? []).filter {
+            $0.hasSuffix(".tar")
+        }
+        .map { "\(archiveFolder)/\($0)" }
     }
 
     /// The host's folder with the images that were pulled; each profile has its own, since a sandbox writes them.
     package func pulledImages(in cache: Cache) -> String {
         var key = CacheKey()
-        key.add("profile", string: images)
+        key.add("profile", string: archiveFolder)
         return "\(cache.root)/pulled/images-\(key.digest.prefix(16))"
     }
 
@@ -130,6 +138,11 @@ package struct GitOps: Sendable {
     /// Notes the faults that the lab has already, so that a change is not blamed for them.
     package func beginChange(in testbed: Testbed) async throws {
         _ = try await run(["before-change"], in: testbed)
+    }
+
+    /// What the last deployment has replaced, and the names of all images that the cluster uses.
+    package func images(in testbed: Testbed) async throws -> Images {
+        try await JSONDecoder().decode(Images.self, from: Data(run(["images"], in: testbed).utf8))
     }
 
     /// Leaves on the machines what `deploy` needs in a sandbox that is restored from them.
@@ -173,7 +186,10 @@ package struct GitOps: Sendable {
         try HostFiles.makePrivateFolder(pulled)
         return try await testbed.with {
             $0.mounts.append(Mount(source: pulled, target: "/images/pulled", writable: true))
-            if HostFiles.isFolder(images) { $0.mounts.append(Mount(source: images, target: "/images/own")) }
+            if HostFiles.isFolder(archiveFolder) {
+                $0.mounts.append(Mount(source: archiveFolder, target: "/images/own"))
+            }
+            $0.mounts += Set(settings.images.map(\.mount))
         }.output(of: [Self.program] + arguments, input: input, timeout: .seconds(1800))
     }
 

@@ -35,14 +35,14 @@ package struct GitOpsSettings: Sendable, Encodable {
     /// The branch and tags of each repository, by its URL.
     package let references: [String: References]
     /// The folder of each repository, by its URL.
-    let repositories: [String: String]
+    package let repositories: [String: String]
     package let roots: [String]
     /// The Application's name for each root that is a folder with a name.
     let rootNames: [String: String]
     package let namespace: String
     /// The name patterns of the Applications to skip, each with the reason.
     let skip: [String: String]
-    let authorities: [String]
+    package let authorities: [String]
     /// The Service of Vault as `NAMESPACE/NAME`, or empty.
     let vaultService: String
     /// The OpenTofu roots, and the folders of Vault's policies.
@@ -56,6 +56,8 @@ package struct GitOpsSettings: Sendable, Encodable {
     let standIns: StandIns
     let usesVault: Bool
     let unsealsItself: Bool
+    /// The images that were built or given, without the archives beside the manifest.
+    package var images: [OwnImage] = []
 
     /// Decodes the key of the profile in a folder.
     init(

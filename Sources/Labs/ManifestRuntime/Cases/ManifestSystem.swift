@@ -156,7 +156,10 @@ struct ManifestSystem: SurveyedSystem {
     }
 
     var manualSteps: ManualSteps {
-        var steps = ManualSteps(in: sandbox) { try await profile.operatorSide.introduce($0, in: testbed) }
+        var steps = ManualSteps(in: sandbox) { machine in
+            try await profile.operatorSide.introduce(machine, in: testbed)
+            try await profile.giveImages(toNew: machine.name, in: testbed)
+        }
         steps.repair = lasting.repair
         return steps
     }

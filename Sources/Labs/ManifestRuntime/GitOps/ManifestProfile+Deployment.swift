@@ -41,6 +41,7 @@ extension ManifestProfile {
         for clone in profileFiles.clones {
             try key.add(clone.seed.place, paths: clone.tree.paths, in: clone.tree.folder)
         }
+        if !images.isEmpty { key.add("images", string: versionsOfImages) }
         for archive in gitOps.archives { try key.add(archive, file: archive) }
     }
 

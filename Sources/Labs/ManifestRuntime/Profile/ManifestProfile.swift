@@ -38,7 +38,12 @@ package struct ManifestProfile: OwnProfile {
     package let gateComponents: [String: any GateComponent]
     package let changes: [ManifestChange]
     /// What deploys it on the built-in base; nil if it builds its own lab.
-    package let gitOps: GitOps?
+    package private(set) var gitOps: GitOps?
+    package let imageSources: [ImageSource]
+    /// The images of these sources and of `apply --image`; empty until ``withImages(from:progress:given:)`` has built them.
+    package internal(set) var images: [OwnImage] = [] {
+        didSet { gitOps?.settings.images = images }
+    }
     /// Whether a change is applied to its lab, so that its surveys read more.
     package var isBaseOfChange = false
     /// If `isBaseOfChange`, the profile's folder in the user's own clone, whose git settings name the real backups.
@@ -99,6 +104,7 @@ package struct ManifestProfile: OwnProfile {
         gitOps = try manifest.gitOps.map {
             try GitOps($0, of: manifest, files: components.files, original: original)
         }
+        imageSources = try ImageSource.all(in: manifest, files: profileFiles, original: original)
         _ = try Downloads(of: manifest)
         for inventory in inventories {
             try Inventory.check(path: "\(manifest.files.folder)/\(inventory)", prod: production())
@@ -236,7 +242,9 @@ package struct ManifestProfile: OwnProfile {
             in: cache, replacing: manifest.addressesInFiles, with: profileFiles.clones, texts: inventories)
         var image = DebianImage(of: manifest, programs: tools.machines)
         if hasMachines { image.offers = try await offeredPackages(cache: cache) }
-        let lab = lab(with: snapshot, progress: progress)
+        let built =
+            hasMachines && images.isEmpty ? try await withImages(from: cache, progress: progress) : self
+        let lab = built.lab(with: snapshot, progress: progress)
         return CheckpointBuilder(
             profile: hasMachines ? lab : NoMachines.lab(like: lab.plan), provider: provider, image: image,
             cache: cache, runs: runs,

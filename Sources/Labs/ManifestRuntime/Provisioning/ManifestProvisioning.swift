@@ -78,7 +78,10 @@ struct ManifestProvisioning: StagedProfile {
     private func provision(_ sandbox: Sandbox, with part: Range<Int>, progress: BringUp) async throws {
         let testbed = try profile.testbed(in: sandbox)
         try await OperatorHome.fill(in: testbed)
-        if part.lowerBound == 0 { try await profile.operatorSide.introduceAll(in: testbed) }
+        if part.lowerBound == 0 {
+            try await profile.operatorSide.introduceAll(in: testbed)
+            try await profile.dockerImages?.deliver(to: sandbox.machines.keys, in: testbed)
+        }
         try WayIn.leave(to: profile.system(in: sandbox))
         // The wait for a healthy lab is included, because images are still being pulled when the plays end.
         try await Downloads(of: manifest).offer(in: testbed, progress: progress) { testbed in

@@ -31,6 +31,7 @@ package struct ProvisioningInputs {
             paths.merge(GitOps.provisioningInputs) { $1 }
             return
         }
+        settings += profile.versionsOfImages
         if manifest.version.hidesDrillFilesFromPlays { settings += "\nthe other files are hidden" }
         if let tree = manifest.files.tree {
             add(tree.keeping(tree.paths.filter(includes)), as: "profile")

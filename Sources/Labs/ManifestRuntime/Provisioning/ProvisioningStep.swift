@@ -90,6 +90,7 @@ extension ManifestProfile {
         key.add("keys", string: "\(manifest.version) \(manifest.machineKeys)")
         key.add("addresses", string: "\(manifest.addressesInFiles.sorted(by: <))")
         try key.add("guard", folder: operatorSide.collections)
+        if !images.isEmpty { key.add("images", string: versionsOfImages) }
         if let stamp = stampOfEditedVariables { key.add("variables", string: stamp) }
         let files = readableFiles
         return try savedSteps.enumerated().map { number, step in

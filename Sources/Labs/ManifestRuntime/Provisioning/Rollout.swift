@@ -43,9 +43,11 @@ package struct Rollout: Sendable {
     /// - Parameters:
     ///   - files: The edited, new and deleted files, relative to the profile's files.
     ///   - provisions: Whether `provision` is needed whatever the files are.
+    ///   - hasNewImages: Whether the profile's images may differ from the lab's.
     ///   - isWatched: Whether it is for `watch`, which opens the downloads of a GitOps lab and follows its rollout itself.
     package init(
-        of files: [String], in profile: ManifestProfile, provisions: Bool = false, isWatched: Bool = false
+        of files: [String], in profile: ManifestProfile, provisions: Bool = false, hasNewImages: Bool = false,
+        isWatched: Bool = false
     ) {
         self.profile = profile
         self.files = files
@@ -75,6 +77,16 @@ package struct Rollout: Sendable {
                 Stage(
                     name: "provision again", files: others, steps: steps,
                     probes: profile.health.probes.map(\.name), logs: profile.logs, isProvisioning: true))
+        }
+        if hasNewImages, profile.gitOps == nil {
+            let images = DockerImages(profile.images, namedIn: profile.profileFiles)
+            func stage(_ step: DockerStep) -> Stage {
+                Stage(
+                    name: step.summary, files: [], steps: [step], probes: profile.health.probes.map(\.name),
+                    logs: profile.logs)
+            }
+            // The user's own steps may start the new containers, as production's would.
+            stages = [stage(.load(images))] + stages + [stage(.replace(images))]
         }
         self.stages = stages
     }

@@ -12,7 +12,7 @@ struct ApplyCommand: AsyncParsableCommand {
         discussion: """
             Restores the lab of the base revision and starts its clients. Then it applies the working tree's \
             changed files as production would. `changes` in profile.yml says how; by default the plays run \
-            again. It prints what the change has done, with its losses first.
+            again. An image under `images` is built for both revisions. It prints what the change has done, with its losses first.
 
             Settings and programs may change, but no data may be lost. The lab must stay healthy, its scheduled \
             jobs must still save what they saved, and it must survive a reboot. \
@@ -34,6 +34,7 @@ struct ApplyCommand: AsyncParsableCommand {
               $ drillctl apply --base origin/main   the whole branch
               $ drillctl apply --may-differ 'db: column customers.fax'
               $ drillctl apply --may-differ 'outage: 2m'
+              $ drillctl apply --image shop.tar     an image that CI has built
               $ drillctl apply --after RealBackup   on last night's data
               $ drillctl apply --bad-night          also twice, and with a revert
             """)
@@ -45,6 +46,11 @@ struct ApplyCommand: AsyncParsableCommand {
             "First run this drill in the same sandbox. With `realBackups`, the change so meets production's data.",
             valueName: "drill"))
     var after: String?
+    @Option(
+        help: ArgumentHelp(
+            "An archive of `docker save`. Its image takes the place of the one with that name. Repeat it for each archive.",
+            valueName: "file"), completion: .file())
+    var image: [String] = []
     @Flag(help: "Also apply the change twice, and take it back as `git revert` would.") var badNight = false
     @OptionGroup var losses: DeclaredLosses
     @Option(
@@ -59,8 +65,10 @@ struct ApplyCommand: AsyncParsableCommand {
         if Reporter.shared.level == .normal { Reporter.shared.showCases(.brief) }
         var environment = try choice.environment()
         environment.settings.recordings = record
-        var rehearsal = try Rehearsal(in: environment, since: base, mayDiffer: losses.mayDiffer)
+        var rehearsal = try Rehearsal(
+            in: environment, since: base, mayDiffer: losses.mayDiffer, archives: image)
         defer { rehearsal.remove() }
+        rehearsal = try await rehearsal.buildingImages()
         rehearsal.firstDrill = after
         if badNight { rehearsal.variants += Verdict.ChangeVariant.allCases }
         switch try await rehearsal.run(buildingNextBase: !environment.settings.isCI) {

@@ -3,6 +3,11 @@ import DrillKit
 import DrillRunner
 
 extension Rehearsal {
+    /// Builds the images, and cleans up after Ctrl-C.
+    func buildingImages() async throws -> Rehearsal {
+        try await Interrupt.guarding("the build") { try await withImages() }
+    }
+
     /// Applies the change, prints the verdict, and cleans up after Ctrl-C.
     ///
     /// - Parameters:
@@ -11,7 +16,7 @@ extension Rehearsal {
     func run(buildingNextBase: Bool = false, beside: @escaping @Sendable () async -> Void = {}) async throws
         -> Outcome
     {
-        let shown = change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
+        let shown = archives + change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
         tell("changed since \(change.base.prefix(12)): \(shown.joined(separator: ", "))")
         let runner = Runner(Selection.Chosen(), in: environment)
         let nextBase = buildingNextBase && needsMachines ? NextBase(of: environment) : nil

@@ -39,9 +39,11 @@ struct GateRun {
                 // `Apply` comes first, since it needs only the base's lab.
                 let applied = items.filter { $0.kind == .apply }
                 if !applied.isEmpty {
-                    try await addApply(
+                    let needsMachines = try await addApply(
                         applied, in: usual, since: shortfall.base, mayDiffer: mayDiffer,
                         buildsBeside: items.count > applied.count)
+                    // Its verdict will say whether anything else is needed.
+                    guard needsMachines else { continue }
                 }
                 let others = items.filter { $0.kind != .apply }
                 let needVMs = try others.filter {
@@ -84,11 +86,12 @@ struct GateRun {
 
     func close() { for rehearsal in rehearsals { rehearsal.remove() } }
 
+    /// Returns whether the change needs a lab.
     private mutating func addApply(
         _ items: [Shortfall.Item], in usual: DrillEnvironment, since base: String, mayDiffer: [String],
         buildsBeside: Bool
     )
-        async throws
+        async throws -> Bool
     {
         var rehearsal = try Rehearsal(in: usual, since: base, mayDiffer: mayDiffer)
         rehearsals.append(rehearsal)
@@ -99,6 +102,7 @@ struct GateRun {
                 mayDiffer: mayDiffer)
             rehearsals.append(rehearsal)
         }
+        rehearsal = try await rehearsal.buildingImages()
         var build = try await Self.build("the base's lab", in: rehearsal.base())
         for drill in items.map(\.changeCase.afterDrill).distinct {
             let own = items.filter { $0.changeCase.afterDrill == drill }
@@ -109,11 +113,12 @@ struct GateRun {
             steps.append(
                 Step(rows: rows, isApply: true) { [rehearsal] in
                     let outcome = try await rehearsal.run {
-                        if buildsBeside { await Self.buildQuietly(usual) }
+                        if buildsBeside, rehearsal.needsMachines { await Self.buildQuietly(usual) }
                     }
                     return outcome != .notPassed
                 })
         }
+        return rehearsal.needsMachines
     }
 
     /// Builds a lab if the host has room; a failure shows again when the lab is needed, and is explained then.

@@ -43,14 +43,18 @@ def digest_of_files(application: Application) -> str:
     return hashlib.sha256(b"".join(file.read_bytes() for file in files if file.suffix != ".md")).hexdigest()
 
 
-def read(top: Path, settings: Object) -> dict[str, dict[str, str]]:
+def applications(top: Path, settings: Object) -> list[Application]:
     remotes = defaultdict(list, {".": list[str]()})
     for url, folder in settings["repositories"].items():
         remotes[folder].append(url)
     tree = Tree(Repositories(top, remotes, top.name))
     first = [item for root in settings["roots"] for item in tree.objects_of(top / root)]
+    return list(tree.follow(first, {}).values())
+
+
+def read(top: Path, settings: Object) -> dict[str, dict[str, str]]:
     found: dict[str, dict[str, str]] = {}
-    for application in tree.follow(first, {}).values():
+    for application in applications(top, settings):
         if any(fnmatchcase(application.name, pattern) for pattern in settings["skip"]):
             # The lab deploys none of its objects, so the Application stands for them.
             objects = [application.item | {"files": digest_of_files(application)}]

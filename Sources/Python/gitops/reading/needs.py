@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from typing import Any
 
 from ..kube import Object, dig, mappings
+from ..status import BUILT_IN
 from .skipping import VAULT
 from .tree import Application
 
-BUILT_IN = re.compile(r"[a-z]+|traefik\.io|(?!gateway\.|snapshot\.|autoscaling\.).*\.k8s\.io")
 #: The charts that bring the kinds of a group, where the names differ.
 OPERATORS = {
     "secrets.hashicorp.com": "vault-secrets-operator",

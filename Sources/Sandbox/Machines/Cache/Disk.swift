@@ -65,7 +65,7 @@ package enum Disk {
     static func bytesOnDisk(_ path: String) -> Int64 {
         let items = (try? FolderWalk.files(inEntry: path)) ?? []
         let trees = saved(Manifest.self, at: "\(path)/\(Manifest.name)")?.trees ?? []
-        return (items.map(\.bytesOnDisk) + trees.map(\.bytesOnDisk)).reduce(0, +)
+        return (items.map(\.bytesOnDisk) + trees.map(\.bytesOnDisk)).reduce(GrowingEntry.bytes(in: path), +)
     }
 
     /// Runs blocking work on its own thread, because on the cooperative pool it could delay every deadline.

@@ -49,13 +49,17 @@ private struct ProfileWithoutMachines: LabProfile {
     func verifyHealthy(_ sandbox: Sandbox, deadline: Duration) {}
 }
 
-private struct EmptyRuntime: Runtime {
+struct EmptyRuntime: Runtime {
+    /// The ids for a command that runs as a machine's root would; nil if there is none.
+    var ids: SubordinateIDs?
     let provider: any Provider = NoMachines()
     let image: [CacheEntry] = []
     let acceleration: AcceleratorChoice? = nil
 
     func busyCores(of plan: LabPlan) -> Double { 0 }
-    func prepare(_ layout: inout NamespaceLayout, for plan: LabPlan, from source: BootSource) {}
+    func prepare(_ layout: inout NamespaceLayout, for plan: LabPlan, from source: BootSource) {
+        layout.machineIDs = ids
+    }
     func freeze(
         _ machines: [any Machine], as strength: CheckpointStrength, into folder: String, at site: Site
     ) {}

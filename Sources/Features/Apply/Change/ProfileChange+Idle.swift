@@ -1,0 +1,51 @@
+import Basics
+import Boundary
+import DrillManifest
+import Evidence
+import Foundation
+import LabInfrastructure
+import ManifestRuntime
+
+extension ProfileChange {
+    /// The changed files, if they are only source that has left each image as it was; nil if a lab could show anything.
+    ///
+    /// When in doubt, a file needs the lab.
+    var idleFiles: [Verdict.ChangeReport.UnappliedFile]? {
+        guard !files.isEmpty, images.new.isEmpty, before.images.count == after.images.count,
+            files.allSatisfy(after.isSourceOfImage), ![before, after].contains(where: { $0.mayUse(files) })
+        else { return nil }
+        let inputs = ProvisioningInputs(of: after)
+        return files.map {
+            images.explaining(.init($0, because: inputs.includes($0) ? "nothing deploys it" : nil))
+        }
+    }
+}
+
+extension ManifestProfile {
+    /// Whether the lab or a drill may read one of these files, other than inside an image.
+    fileprivate func mayUse(_ files: [String]) -> Bool {
+        guard let gitOps else { return !Rollout(of: files, in: self).isEmpty || namesInDrills(files) }
+        let all = profileFiles.ownPaths + filesOfClones
+        // Helm, Kustomize and OpenTofu can read any file of their folder.
+        let folders = all.filter { $0.fileName.contains(/^(Chart\.yaml|kustomization\.ya?ml|.*\.tf)$/) }.map(
+            \.parent)
+        let named = gitOps.settings.roots + gitOps.settings.applied + gitOps.settings.authorities
+        return leadsOutOfFolders || namesInDrills(files)
+            || files.contains { path in
+                path.contains(/\.(ya?ml|json|jsonnet|libsonnet)$/) || path.lies(in: named)
+                    || folders.contains(where: path.isInside) || changes.contains { $0.entry.covers(path) }
+            }
+    }
+
+    /// Whether the runbook or a file beside the manifest has the name of such a file, or of a folder that it is in.
+    private func namesInDrills(_ files: [String]) -> Bool {
+        let own = profileFiles.ownPaths.filter { $0.isInside("drills") && !$0.hasSuffix(".json") }.map(
+            profileFiles.hostPath)
+        let texts = (own + [runbookPath]).compactMap(HostFiles.text)
+        let words = files.flatMap { path in
+            let own = profileFiles.clone(having: path)?.ownPath(of: path) ?? path
+            return [own.fileName] + own.parent.upwards.filter { !$0.isEmpty }.map { "\($0)/" }
+        }
+        return texts.contains { text in words.contains(where: text.contains) }
+    }
+}
