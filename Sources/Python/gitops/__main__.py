@@ -29,6 +29,7 @@ from . import (
     leases,
     node,
     releases,
+    repeats,
     saved,
     servers,
     status,
@@ -82,6 +83,7 @@ def look(
     findings.failing += [f"{url.rpartition('/')[2]} does not exist" for url in gone]
     if not findings.problems and not any(item["kind"] == "Application" for item in judged):
         findings.failing.append("there is no Application that is not skipped")
+    refusals = []
     if not findings.waiting and project.applied:
         refusals = list(access.refusals(kube, [*accesses, *access.of_injector(pods)]))
         # These say why, where an app's own request only learns that it was denied.
@@ -93,6 +95,7 @@ def look(
         ]
         operations = [status.last_operation(one, outdated.get(one["metadata"]["uid"])) for one in applications]
         events.judge(kube, applications, operations, pods, findings)
+        repeats.judge(applications, operations, pods, refusals, findings)
         comparison.begin_round()
     if not findings.problems:
         if comparison:

@@ -37,6 +37,22 @@ struct CronJobRunTests {
                 == "its job cannot start: Failed: Error: couldn't find key word in Secret tools/login\n")
     }
 
+    @Test(arguments: ["status.failed", "restartCount"])
+    func `a second failed try ends the wait, and its error is quoted`(field: String) async throws {
+        let kubectl = """
+            kubectl() {
+                case $* in
+                    *\(field)*) echo 2 ;;
+                    *logs*) printf 'Found 2 pods\\nfind: unrecognized: -delete\\n' ;;
+                esac
+            }
+
+            """
+        let ended = try await HostCommand.run(
+            ["bash", "-euo", "pipefail", "-c", kubectl + CronJobRun("tools/backup").script], deadline: .seconds(100))
+        #expect(ended.exit == 1 && ended.errorText == "its job has failed: find: unrecognized: -delete\n")
+    }
+
     @Test(arguments: [("SuccessCriteriaMet Complete", true), ("FailureTarget Failed", false)])
     func `only the job's own end counts, and not that of its first pod`(conditions: String, succeeds: Bool)
         async throws

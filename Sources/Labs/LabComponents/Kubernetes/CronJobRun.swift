@@ -38,19 +38,27 @@ package struct CronJobRun: Action, Component {
                 --output='jsonpath={range .items[*]}{.involvedObject.name} {.reason}: {.message}{"\n"}{end}' |
                 sed -nE "s/^${job#*/}(-[^ ]+)? //p"
         }
-        # A pod that fails is not the end: the job may try again.
+        # Each try is a new pod, or with `restartPolicy: OnFailure` a restart of its container.
+        failures() {
+            { k get "$job" --output='jsonpath={.status.failed}{"\n"}'
+                k get pods --selector="job-name=${job#*/}" --output='jsonpath={..restartCount}'; } |
+                grep -oE '[0-9]+' | sort -n | tail -n 1
+        }
+        fail() { echo "its job has failed: $(k logs "$job" --all-containers --tail=1 2>&1 | tail -n 1)" >&2; exit 1; }
+        # One try that fails is not the end. After two, Kubernetes would only repeat them for minutes.
         until ended=$(k get "$job" --output='jsonpath={.status.conditions[?(@.status=="True")].type}')
             [[ " $ended " =~ \ (Complete|Failed)\  ]]; do
             seen=$([ "$SECONDS" -lt 2 ] || warnings || true)
             if obstacle=$(grep -m 1 -E "^Failed[A-Za-z]*: .*(\#(Self.obstacles.joined(separator: "|")))" <<<"$seen"); then
                 echo "its job cannot start: $obstacle" >&2; exit 1
             fi
+            [ "$SECONDS" -lt 2 ] || [ "$(failures || echo 0)" -lt 2 ] || fail
             if [ "$SECONDS" -ge \#(timeout.components.seconds) ]; then
                 echo "its job has not ended after $SECONDS s${seen:+: ${seen##*$'\n'}}" >&2; exit 1
             fi
             sleep 0.5
         done
-        [[ $ended != *Failed* ]] || { echo "its job has failed: $(k logs "$job" --all-containers --tail=1 2>&1)" >&2; exit 1; }
+        [[ $ended != *Failed* ]] || fail
         """#
     }
 
