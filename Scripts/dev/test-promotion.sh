@@ -95,7 +95,7 @@ expect 1 'these changed: the files of a seeded clone (clones/pages/index.html)' 
 git worktree add --quiet --detach ../far/away
 cd ../far/away
 change harmful 'Closed'
-expect 1 'Apply / the change .* failed' "$drillctl" gate --run
+expect 1 'failed: Apply / the change' "$drillctl" gate --run
 ! grep --quiet 'run site.yml' <(sed -n '/changed since/,$p' "$scratch/said") || fail 'it went on after the failure'
 git push --quiet --set-upstream origin HEAD
 expect 1 'failed: page: ' ci

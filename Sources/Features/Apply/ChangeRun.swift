@@ -178,6 +178,7 @@ struct ChangeRun: Sendable {
         if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
         let base = try await pendingBase.cancellableValue
         try await run(AddBaseMeasurements(base: base), SurveyChange(change: change))
+        if await runner.record.hasLostClaim { return try await run(ReadBack()) }
         if !leavesNothingOut { try await run(FindChangedApps()) }
         // A restarted service must run for 30 s. So it is watched late, when some of that time has passed.
         let watchesPodsLater = await runner.record.change?.apps != nil

@@ -1,6 +1,8 @@
 import Foundation
 
-/// The name of a container image. Without a tag, it stands for all tags of its repository.
+/// The name of a container image.
+///
+/// Without a tag, it stands for all tags of its repository.
 package struct ImageName: Sendable, Hashable, CustomStringConvertible {
     /// As containerd spells it, such as `docker.io/library/redis`.
     package let repository: String

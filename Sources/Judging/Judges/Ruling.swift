@@ -77,9 +77,12 @@ package enum Ruling {
         guard !record.isDrill else { return false }
         if ServicesCheck.failsChange(record) { return true }
         var verdict = record.draft
-        // Only the checks that this adds to the verdict are needed.
+        // Only the checks and the outages that this adds to the verdict are needed.
+        verdict.change = Verdict.ChangeReport()
         _ = ListCheck.objections(to: record, filling: &verdict)
-        let checksSoFar = verdict.checks ?? []
+        // A plain restart is tried last. If it excuses an outage, all other checks must have run.
+        let mayBeExcused = record.change?.plainRestartSeconds == nil && record.mayBeExcusedByRestart(verdict)
+        let checksSoFar = (verdict.checks ?? []).filter { !mayBeExcused || $0.name != "outage" }
         return checksSoFar.contains { check in !check.holds } || WorkloadCheck.hasFailed(record)
     }
 

@@ -4,7 +4,9 @@ import Foundation
 package import Machines
 import StrictYAML
 
-/// The program that builds the user's own images. It has its own lock file, so that no project's lock needs an edit.
+/// The program that builds the user's own images.
+///
+/// It has its own lock file, so that no project's lock needs an edit.
 package enum Buildah {
     private static var pins: String { "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/builder" }
 

@@ -27,8 +27,10 @@ Unit = dict[str, str]
 STARTS = ("7d4958e842da4a758f6c1cdc7b36dcc5", "39f53479d3a045ac8e11786248231fbf")
 EXITED = "98e322203f7a4ed290d09fe03c09fe15"
 FAILED = "d9b373ed55a64feb8242e02dbe79a49c"
-# Units that come and go with logins and with questions over the bus.
-TRANSIENT = re.compile(r"user@|user-runtime-dir@|systemd-(?!networkd\.|resolved\.)|packagekit\.|polkit\.|.*getty")
+# Units that come and go with logins, with questions over the bus, and with the watching of jobs.
+TRANSIENT = re.compile(
+    r"user@|user-runtime-dir@|systemd-(?!networkd\.|resolved\.)|packagekit\.|polkit\.|.*getty|drill-reads\."
+)
 # What a boot starts. The second folder has the scripts of init.d.
 WANTED = ("/etc/systemd/system/*.wants/*.service", "/run/systemd/generator.late/*.wants/*.service")
 PROPERTIES = (

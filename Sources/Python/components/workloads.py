@@ -3,9 +3,11 @@
 WorkloadReading.swift describes the output. It is `null` if no kubeconfig is at hand here.
 """
 
+import contextlib
 import hashlib
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -72,16 +74,29 @@ def secret_readings(pod: Json) -> dict[str, bool]:
     return dict.fromkeys(secrets_in([pod.get("initContainers"), pod.get("volumes")]), False) | found
 
 
+def is_reloaded(workload: Json, secret: str) -> bool:
+    """Whether an annotation asks a controller such as Reloader to restart it when this Secret changes."""
+    of_pods = workload["spec"]["template"].get("metadata", {}).get("annotations", {})
+    for key, text in (of_pods | workload["metadata"].get("annotations", {})).items():
+        if "reload" not in key.lower() or key.startswith("configmap.") or "exclude" in key or text == "false":
+            continue
+        if not key.endswith("/reload") or text == "true":
+            return True
+        # The value lists the Secrets, by names or by regular expressions.
+        with contextlib.suppress(re.error):
+            if any(re.fullmatch(pattern.strip(), secret) for pattern in text.split(",")):
+                return True
+    return False
+
+
 def leases_without_restart(workload: Json, leases: list[Json]) -> Iterator[Json]:
     meta = workload["metadata"]
     readings = secret_readings(workload["spec"]["template"]["spec"])
-    # A controller such as Reloader restarts it when a Secret changes.
-    has_reloader = any("reload" in key.lower() and text != "false" for key, text in meta.get("annotations", {}).items())
     for lease in (one for one in leases if one["metadata"]["namespace"] == meta["namespace"]):
         secret = lease["spec"].get("destination", {}).get("name")
         targets = [(one.get("kind"), one.get("name")) for one in lease["spec"].get("rolloutRestartTargets") or []]
         if secret in readings and (workload["kind"], meta["name"]) not in targets:
-            yield {"secret": secret, "isReadOnce": readings[secret] and not has_reloader}
+            yield {"secret": secret, "isReadOnce": readings[secret] and not is_reloaded(workload, secret)}
 
 
 def contested_claims(workload: Json, claims: list[Json]) -> list[str]:
@@ -148,10 +163,13 @@ def probes(kubectl: list[str], pod: Json, container: Json, status: Json) -> Iter
 
 
 def expanded(command: list[str], container: Json) -> list[str]:
-    """The kubelet replaces `$(NAME)` by a variable's value, if the pod's spec has that value itself."""
-    for variable in (one for one in container.get("env", []) if "value" in one):
-        command = [word.replace(f"$({variable['name']})", variable["value"]) for word in command]
-    return command
+    """The kubelet turns `$$` into `$`, and `$(NAME)` into the value in the spec. One with `valueFrom` is empty."""
+    values = {one["name"]: one.get("value", "") for one in container.get("env", [])}
+
+    def replacement(found: re.Match[str]) -> str:
+        return "$" if found[0] == "$$" else str(values.get(found[1], found[0]))
+
+    return [re.sub(r"\$\$|\$\(([^)]*)\)", replacement, word) for word in command]
 
 
 def running(pods: list[Json]) -> Iterator[tuple[Json, Json, Json]]:

@@ -10,11 +10,13 @@ from .kube import Kube, Object, dig, new
 from .project import remembered
 
 REASONS = ("FailedCreate", "FailedScheduling", "FailedMount", "Failed")
-#: Only another spec helps against these.
+#: A wait does not help against these.
 REFUSAL = re.compile(
     r"violates PodSecurity| is invalid: |must specify |runAsNonRoot|InvalidImageName|executable file not found"
     r"|^Failed to pull image.*(not found|Forbidden|no such host|access denied)"
 )
+#: Another Application may bring a looser label for the namespace, or a LimitRange.
+OF_NAMESPACE = re.compile(r"violates PodSecurity|must specify ")
 #: How many seconds an obstacle must last: in general, and if a program in the cluster may still remove it.
 SHORT, LONG = 3, 20
 
@@ -104,13 +106,13 @@ def is_at_work(pod: Object) -> bool:
 
 def patience(one: Obstacle, found: list[Obstacle], applications: list[Object], pods: list[Object]) -> int | None:
     """How long an obstacle must last to be final; None while what it lacks may be on its way."""
-    if not one.lacks:
+    if not one.lacks and not OF_NAMESPACE.search(one.message):
         return SHORT
     others = [item for item in applications if item["metadata"]["name"] not in {each.application for each in found}]
     if any(item.get("operation") or not status.is_synced(item) for item in others):
         return None
     has_writers = any(may_write_settings(each) for item in applications for each in status.resources(item))
-    if not has_writers or not all(each.is_setting for each in one.lacks):
+    if not one.lacks or not has_writers or not all(each.is_setting for each in one.lacks):
         return SHORT
     stuck = {each.uid for each in found}
     return None if any(is_at_work(pod) for pod in pods if pod["metadata"]["uid"] not in stuck) else LONG

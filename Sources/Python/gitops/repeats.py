@@ -15,13 +15,20 @@ TIMES = 3
 SECONDS_A_REFUSAL = 2
 
 
+def has_crashed(container: Object) -> bool:
+    """The kubelet kills a container whose probe is slow, and that may be the host's fault."""
+    end = dig(container, "state", "terminated") or dig(container, "lastState", "terminated") or {}
+    was_killed = end.get("exitCode") in (137, 143) and end.get("reason") != "OOMKilled"
+    return bool(container["restartCount"]) and not dig(container, "state", "running") and not was_killed
+
+
 def crashes(pods: list[Object]) -> dict[str, int]:
     """How often each container has failed that is not running again."""
     return {
         f"{pod['metadata']['uid']} {one['name']}": one["restartCount"] + 1
         for pod in filter(status.is_starting, pods)
         for one in pod["status"].get("initContainerStatuses", []) + pod["status"].get("containerStatuses", [])
-        if one["restartCount"] and not one["ready"] and not dig(one, "state", "running")
+        if has_crashed(one)
     }
 
 
@@ -30,11 +37,16 @@ def is_anything_at_work(applications: list[Object], pods: list[Object], findings
     broken = {line.partition(": ")[0] for line in findings.problems} if findings.rejected + findings.failing else set()
     others = [item for item in applications if item["metadata"]["name"] not in broken]
     working = [pod for pod in pods if events.is_at_work(pod) and not (findings.rejected and status.is_of_job(pod))]
-    return findings.is_incomplete or bool(working) or any(one.get("operation") or not status.is_synced(one) for one in others)
+    is_syncing = any(one.get("operation") or not status.is_synced(one) for one in others)
+    return findings.is_incomplete or bool(working) or is_syncing
 
 
 def judge(
-    applications: list[Object], operations: list[Object], pods: list[Object], refusals: list[str], findings: status.Findings
+    applications: list[Object],
+    operations: list[Object],
+    pods: list[Object],
+    refusals: list[str],
+    findings: status.Findings,
 ) -> None:
     """Each Application has its sync of this save in `operations`."""
     with remembered("repeats") as at_rest, remembered("refused since") as since:

@@ -169,7 +169,8 @@ def pod_error(pod: Object) -> str | None:
     for container in status.get("initContainerStatuses", []) + status.get("containerStatuses", []):
         waiting = dig(container, "state", "waiting") or {}
         ended = dig(container, "state", "terminated") or dig(container, "lastState", "terminated")
-        if ended and container["restartCount"] and not container["ready"]:
+        # Kubernetes says Unknown of a container that ended with its machine.
+        if ended and container["restartCount"] and not container["ready"] and "Unknown" not in ended.get("reason", ""):
             return f"{container['name']} exited with {ended['exitCode']}"
         if waiting.get("reason") in ("ErrImagePull", "ImagePullBackOff"):
             return (

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from place import Place
 from processes import Process
 
+PODS = "/var/lib/kubelet/pods"
 # Where containerd keeps each container's settings, for Kubernetes, k3s and Docker.
 BUNDLES = ("/run/containerd/*.task/*/*", "/run/*/containerd/*.task/*/*")
 
@@ -53,6 +54,13 @@ class Configuration:
             elif re.fullmatch(f"({pattern})_FILE", name):
                 found.append(self.text(value).strip())
         return list(dict.fromkeys(filter(None, found)))
+
+    def secrets_of_pod(self) -> Iterator[str]:
+        """The values of the Secrets that its pod has as volumes, even if only another container mounts them."""
+        for uid in set(re.findall(r"/pods/([0-9a-f-]{36})/", self.process.read("mountinfo"))):
+            for path in glob.glob(f"{PODS}/{uid}/volumes/kubernetes.io~secret/*/*"):
+                with contextlib.suppress(OSError, ValueError), open(path) as file:
+                    yield file.read().strip()
 
     def option(self, name: str) -> str:
         """The value of `--NAME`, or nothing."""

@@ -184,7 +184,7 @@ def add_fields(place: Place, one: Json, main: Json | None) -> None:
     else:
         item = place.add_within(main, "definition", name, parts=parts, isExtra=True)
     if place.is_for_change and one["kind"] != "Secret":
-        plain_values.add(item, plain_values.of_fields(manifests.fields(one["kind"], "", one)))
+        plain_values.add(item, plain_values.of_object(manifests.fields(one["kind"], "", one)))
 
 
 def claims_by_handle(objects: list[Json], old_names: dict[str, str]) -> dict[str, str]:

@@ -22,6 +22,15 @@ SETTING = re.compile(
     r"""["']?([^#;"'\n]{1,60}?)["']?[ \t]*(?:[#;].*)?$"""
 )
 MOST_SETTINGS = 200
+# Kubernetes itself reads these fields of an object, and takes them for names or paths.
+NAMING_FIELD = re.compile(
+    r".*(\]\.(image|mountPath|subPath|operator|targetPort)|\.(claim|ingressClass|storageClass)Name|/ingress\.class"
+    r"|\.labels\.(helm\.sh/chart|chart|app\.kubernetes\.io/version))"
+)
+ARGUMENTS = re.compile(r".*ontainers\[[^]]*\]\.(args|command)")
+OPTION = re.compile(r"(--[a-z][a-z0-9._-]*)(?:=(.*))?", re.DOTALL)
+PATH_OR_PORT = re.compile(r"(/[a-z][a-z._-]*)+/?|[\d.]*:\d{1,5}")
+HIDDEN = "…"
 
 
 def can_be_shown(name: str, value: str, is_public: bool) -> bool:
@@ -35,6 +44,27 @@ def of_fields(fields: Mapping[str, object]) -> dict[str, str]:
     texts = {name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in fields.items()}
     # A program's own numbers are typed. Digits in a text come from a person, as in a variable of the environment.
     return {name: text for name, text in texts.items() if can_be_shown(name, text, not isinstance(fields[name], str))}
+
+
+def argument(word: str, previous: str) -> str:
+    """An argument may have a password, so only the name of a long option, a path and a plain value are shown."""
+    option = OPTION.fullmatch(word)
+    if option and option[2] is None:
+        return word
+    name, value = option.groups() if option else (previous, word)
+    is_plain = can_be_shown(name, value, False) or PATH_OR_PORT.fullmatch(value) and not SENSITIVE.search(name)
+    return (f"{name}=" if option else "") + (value if is_plain else HIDDEN)
+
+
+def of_object(fields: Mapping[str, object]) -> dict[str, str]:
+    """The same as `of_fields` for an object of Kubernetes, with its images, mounts and arguments."""
+    found = of_fields(fields)
+    for name, value in fields.items():
+        if NAMING_FIELD.fullmatch(name) and isinstance(value, str):
+            found[name] = value
+        elif ARGUMENTS.fullmatch(name) and isinstance(value, list):
+            found[name] = " ".join(map(argument, value, ["", *value]))
+    return found
 
 
 def of_settings(text: bytes, status: os.stat_result) -> dict[str, str]:

@@ -2,6 +2,7 @@
 
 import contextlib
 import glob
+import hashlib
 import io
 import itertools
 import re
@@ -29,7 +30,9 @@ MEMBERS: dict[bytes, tuple[str, int]] = {
 USUAL_SETTINGS = ("etc/redis/*.conf", "etc/valkey/*.conf", "etc/keydb/*.conf", "opt/bitnami/*/etc/*.conf")
 # A user of an ACL who may do all, and whose password is not only there as a hash.
 ADMINISTRATOR = re.compile(r"(?m)^user (\S+)(?=.* (?:\+@all|allcommands)).* >(\S+)")
+HASHED_ADMINISTRATOR = re.compile(r"(?m)^user (\S+)(?=.* (?:\+@all|allcommands)).* #([0-9a-f]{64})")
 NO_LOGIN = "it needs a login; put `user NAME on >PASSWORD ~* +@all` into a file such as /etc/redis/drill.conf"
+NO_LOGIN_OF_POD = "it needs a login with `+@all`, and neither the variables nor the Secrets of its pod have one"
 PASSWORD = re.compile(r"""(?m)(?:^|--)requirepass[\s\0]+["']?([^\s\0"']+)""")
 
 
@@ -171,7 +174,10 @@ def logins(place: Place, process: Process) -> list[tuple[str, ...]]:
     texts += map(configured.text, re.findall(r'(?m)(?:^|--)aclfile[\s\0]+"?([^\s\0"]+)', "\n".join(texts)))
     passwords = configured.values(r"(REDIS|VALKEY|KEYDB)\w*(PASSWORD|AUTH)") + PASSWORD.findall("\n".join(texts))
     named = itertools.product(configured.values(r"(REDIS|VALKEY|KEYDB)\w*USER(NAME)?"), passwords)
-    return [*((one,) for one in passwords), *named, *ADMINISTRATOR.findall("\n".join(texts))]
+    # A chart may write only a hash into the ACL. That shows which of the pod's Secrets is the password.
+    by_hash = {hashlib.sha256(one.encode()).hexdigest(): one for one in [*passwords, *configured.secrets_of_pod()]}
+    hashed = [(user, by_hash[key]) for user, key in HASHED_ADMINISTRATOR.findall("\n".join(texts)) if key in by_hash]
+    return [*((one,) for one in passwords), *named, *ADMINISTRATOR.findall("\n".join(texts)), *hashed]
 
 
 def role(server: Connection) -> dict[str, str]:
@@ -186,7 +192,8 @@ def read_server(place: Place, process: Process, item: Json) -> None:
     with connect(process) as (server, greeting):
         if "NOAUTH" in str(greeting):
             if b"OK" not in server.ask_all([("AUTH", *login) for login in logins(place, process)]):
-                raise Unreadable(f"NOAUTH: {NO_LOGIN}")
+                is_of_pod = "/kubelet/pods/" in process.read("mountinfo")
+                raise Unreadable(f"NOAUTH: {NO_LOGIN_OF_POD if is_of_pod else NO_LOGIN}")
         place.note_role(item, role(server))
         # A replica in a cluster would send the reader to its primary.
         server.ask_all([["READONLY"]])

@@ -34,7 +34,9 @@ def built(new_folder, world):
     project.write("Dockerfile", BASE)
     shell("git init --quiet && git remote add origin https://gitea.acme.test/acme-org/notes", project.top)
     shell(f"XDG_CONFIG_HOME=$PWD/.. {DRILLCTL} init", project.top)
-    project.write(MANIFEST, (project.top / MANIFEST).read_text() + "\ndownloads: {hosts: [quay, other.upstream.test]}\n")
+    project.write(
+        MANIFEST, (project.top / MANIFEST).read_text() + "\ndownloads: {hosts: [quay, other.upstream.test]}\n"
+    )
     project.edit(MANIFEST, "gitops:\n", "gitops:\n  authorities: drills/sandbox/world.pem\n")
     project.write("drills/sandbox/world.pem", (world.folder / "ca.pem").read_text())
     # This downloads the tools, which the world does not have.

@@ -108,6 +108,55 @@ kind: Middleware
 metadata: {name: extra}
 spec: {headers: {frameDeny: true, contentTypeNosniff: true}}
 """
+BUDGET = """apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: links}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/name: links}}}
+"""
+MONITOR = """apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata: {name: links}
+spec: {selector: {matchLabels: {app.kubernetes.io/name: links}}, endpoints: [{targetPort: web}]}
+"""
+SCALER = """apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: shop}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: shop}
+  minReplicas: 2
+  maxReplicas: 3
+  metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 80}}}]
+"""
+SPREAD = """      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 1
+              podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: shop}}}
+"""
+HARDENED = """          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+            seccompProfile: {type: RuntimeDefault}
+"""
+NOTES = """    cert-manager.io/cluster-issuer: acme
+    gethomepage.dev/enabled: "true"
+    gethomepage.dev/name: Shop
+"""
+SCRAPED = 'annotations: {prometheus.io/scrape: "true", prometheus.io/port: "8080"}'
+CLAIM = """          volumeMounts: [{name: pages, mountPath: /pages}]
+      volumes: [{name: pages, persistentVolumeClaim: {claimName: pages}}]
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: pages}
+spec: {storageClassName: longhorn, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+"""
+DUMP = "                  tar -C /documents -czf /backups/documents-$day.tar.gz .\n"
+OLD_COPIES = "                  find /backups -type f -mtime +14 "
+ROLE = '  role_name                        = "shop"\n'
+SHOP_POD, CONTAINERS = "      serviceAccountName: shop\n", "      containers:\n"
 ENTRANCE = "    traefik.ingress.kubernetes.io/router.entrypoints: websecure\n"
 WITH_MIDDLEWARE = (SHOP + "routes.yaml", ENTRANCE + "spec:", ENTRANCE + GUARD + "shop-extra@kubernetescrd\nspec:")
 
@@ -221,4 +270,33 @@ CHANGES = {
         ),
         (LINKS + "routes.yaml", "  name: links\n  annotations:", "  name: links-home\n  annotations:"),
     ],
+    # Everyday edits. To save labs, several harmless ones are one change.
+    "ok-tuning": [
+        (VALUES, "resources: {}", "resources: {requests: {cpu: 10m, memory: 32Mi}}"),
+        (LINKS + "app.yaml", "          envFrom:", HARDENED + "          envFrom:"),
+        (LINKS + "budget.yaml", None, BUDGET),
+        (LINKS + "app.yaml", CONTAINERS, "      nodeSelector: {kubernetes.io/os: linux}\n" + CONTAINERS),
+        (SHOP + "app.yaml", "  selector: {matchLabels", "  replicas: 2\n  selector: {matchLabels"),
+        (SHOP + "app.yaml", SHOP_POD, SHOP_POD + SPREAD),
+        (SHOP + "backup.yaml", DUMP, DUMP + OLD_COPIES + "-exec rm {} ';'\n"),
+        ("notice/notice.yaml", None, NOTICE.replace("---\n", CLAIM, 1)),
+        ("argocd/values.yaml", "  shop: {}\n", "  shop: {}\n  notice: {repo: fleet, path: notice}\n"),
+    ],
+    "ok-observed": [
+        (SHOP + "routes.yaml", "  name: shop\n  annotations:\n", "  name: shop\n  annotations:\n" + NOTES),
+        (
+            SHOP + "routes.yaml",
+            ENTRANCE + "spec:\n",
+            ENTRANCE + "spec:\n  tls: [{hosts: [shop.acme.test], secretName: shop-tls}]\n",
+        ),
+        (SHOP + "app.yaml", "metadata: {labels: {app: shop}}\n", f"metadata: {{labels: {{app: shop}}, {SCRAPED}}}\n"),
+        (SHOP + "scaler.yaml", None, SCALER),
+        (SHOP + "app.yaml", "          env:\n", "          resources: {requests: {cpu: 10m}}\n          env:\n"),
+        (LINKS + "monitor.yaml", None, MONITOR),
+        (VALUES, "resources: {}", "resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 128Mi}}"),
+    ],
+    "node-typo": [(LINKS + "app.yaml", CONTAINERS, "      nodeSelector: {kubernetes.io/os: linx}\n" + CONTAINERS)],
+    "unknown-kind": [(LINKS + "monitor.yaml", None, MONITOR.replace("ServiceMonitor", "PodMonitor"))],
+    "audience": [(VAULT, ROLE, ROLE + '  audience                         = "vault"\n')],
+    "no-such-option": [(SHOP + "backup.yaml", DUMP, DUMP + OLD_COPIES + "-delete\n")],
 }

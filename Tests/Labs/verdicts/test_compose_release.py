@@ -20,7 +20,9 @@ def project(new_project):
     (app / "start").write_text("exec /busybox httpd -f -p 8080 -h /www\n")
     (app / "index.html").write_text("gallery\n")
     (app / "Dockerfile").write_text("FROM scratch\nCOPY busybox start /\nCOPY index.html /www/\n")
-    project.edit("compose.yml", 'command: [/busybox, httpd, -f, -p, "8080", -h, /www]', "command: [/busybox, sh, /start]")
+    project.edit(
+        "compose.yml", 'command: [/busybox, httpd, -f, -p, "8080", -h, /www]', "command: [/busybox, sh, /start]"
+    )
     project.edit("compose.yml", "    environment:", f"    image: {IMAGE}:stable\n    environment:")
     project.edit("drills/box/profile.yml", "changes:\n", f"images:\n  {IMAGE}: app\nchanges:\n")
     project.edit("drills/box/profile.yml", "paths: compose.yml", "paths: [compose.yml, app/**]")

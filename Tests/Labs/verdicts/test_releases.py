@@ -84,7 +84,9 @@ def test_an_archive_is_not_taken_for_the_new_source(charts, tmp_path):
     assert "images" not in (charts.folder / MANIFEST).read_text()
     make("ok-page", charts)
     said = charts.drillctl("apply")
-    assert f"the lab has only an archive of {IMAGE}" in said and "--image FILE" in said and "build the image" not in said
+    assert (
+        f"the lab has only an archive of {IMAGE}" in said and "--image FILE" in said and "build the image" not in said
+    )
     assert charts.cases()["the change"]["result"] == "unproven"
 
     shell(f"bash {SOURCE}/images/build.sh && tar -rf shop.tar -C {charts.place}/shop/app www/sundays.html", tmp_path)

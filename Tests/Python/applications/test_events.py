@@ -71,6 +71,14 @@ def test_a_refusal_is_history_once_a_pod_was_created(after):
     assert after(4, cluster, shop) == []
 
 
+def test_another_application_may_still_loosen_the_namespace(after):
+    workload = thing("StatefulSet", "web", "apps/v1", spec={"replicas": 3, "template": {"spec": {}}})
+    cluster, shop = Cluster(workload), application("shop", WEB | {"kind": "StatefulSet"})
+    cluster.report(workload, "FailedCreate", 'pods "web-0" is forbidden: violates PodSecurity "restricted:latest"')
+    assert not after(60, cluster, shop, application("namespaces") | {"operation": {"sync": {}}})
+    assert after(4, cluster, shop, application("namespaces"))
+
+
 def test_a_secret_gets_more_time_if_a_program_may_write_it(after):
     web = pod("web", waits="ContainerCreating", volumes=[{"secret": {"secretName": "tls"}}])
     cluster = Cluster(web)

@@ -44,8 +44,25 @@ def test_a_lease_that_is_not_used_does_not_count():
     assert leases(deployment({"env": [{"name": "secret", "value": "login"}]})) == []
 
 
-def test_an_annotation_for_a_reloader_leaves_only_a_warning():
-    assert leases(deployment(VARIABLE, {"reloader.stakater.com/auto": "true"})) == [False]
+@pytest.mark.parametrize(
+    ("key", "value", "covers_the_secret"),
+    [
+        ("reloader.stakater.com/auto", "true", True),
+        ("secret.reloader.stakater.com/reload", "other, log.*", True),
+        ("secret.reloader.stakater.com/reload", "other", False),
+        ("configmap.reloader.stakater.com/reload", "login", False),
+    ],
+)
+def test_an_annotation_for_a_reloader_leaves_only_a_warning(key, value, covers_the_secret):
+    on_pods = deployment(VARIABLE)
+    on_pods["spec"]["template"]["metadata"] = {"annotations": {key: value}}
+    assert leases(deployment(VARIABLE, {key: value})) == leases(on_pods) == [not covers_the_secret]
+
+
+def test_a_command_of_a_probe_is_expanded_as_by_the_kubelet():
+    container = {"env": [{"name": "USER", "value": "app"}, *VARIABLE["env"]]}
+    words = ["-p$$PASSWORD", "$(USER):$(PASSWORD)", "$$(USER)", "$(date)"]
+    assert workloads.expanded(words, container) == ["-p$PASSWORD", "app:", "$(USER)", "$(date)"]
 
 
 @pytest.mark.parametrize(

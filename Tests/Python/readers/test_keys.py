@@ -180,3 +180,16 @@ def test_generated_redis(generate):
 
 def test_generated_etcd(generate):
     generate(Etcd)
+
+
+def test_a_password_that_is_only_a_hash_is_found_among_the_secrets_of_the_pod(machine):
+    pod = "/var/lib/kubelet/pods/01234567-0123-0123-0123-0123456789ab"
+    secret = f"{pod}/volumes/kubernetes.io~secret/users/default"
+    machine.run(f"""mkdir -p $(dirname {secret}) {pod}/data /srv/redis; echo wrong >{secret}
+        echo "user default on #$(printf right | sha256sum | cut -c-64) ~* +@all" >/srv/users.acl
+        mkdir -p /etc/redis; echo aclfile /srv/users.acl >/etc/redis/own.conf""")
+    server = f"mount --bind {pod}/data /srv/redis; {REDIS} /etc/redis/own.conf"
+    machine.serve(f"exec unshare --mount sh -c '{server}'", until=f"{CLI} -e set page:1 a")
+    assert "the Secrets of its pod" in machine.read("redis")["server Redis"]["doubt"]
+    machine.run(f"echo right >{secret}")
+    assert machine.read("redis")["keyspace page:*"]["count"] == 1

@@ -354,3 +354,15 @@ def test_the_numbers_of_a_workload_are_kept_and_those_of_a_secret_are_not(cluste
     assert values["spec.progressDeadlineSeconds"] == "3600"
     assert "30s" in values.values() and "48151623" not in values.values()
     assert "plainValues" not in read["secret shop/login"]
+
+
+def test_the_image_is_kept_and_so_is_each_argument_that_is_no_secret(cluster):
+    plain = ["--retention=90d", "--path=/data", "--listen=:9090", "--quiet", "--port", "80"]
+    private = ["--password=123", "--token", "12", "--key=/abc", "--url=postgres://shop:hunter@db", "-phunter"]
+    container = {"name": "web", "image": "shop:1.2.4", "args": plain + private}
+    patch = json.dumps({"spec": {"template": {"spec": {"containers": [container]}}}})
+    cluster.machine.run(f"kubectl patch deployment web -p '{patch}'")
+    values = cluster.machine.read("kubernetes", isForChange=True)["definition of Deployment shop/web"]["plainValues"]
+    assert values["spec.template.spec.containers[web].image"] == "shop:1.2.4"
+    hidden = "--password=… --token … --key=… --url=… …"
+    assert values["spec.template.spec.containers[web].args"] == f"{' '.join(plain)} {hidden}"

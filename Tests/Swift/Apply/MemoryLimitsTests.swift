@@ -1,3 +1,5 @@
+import Evidence
+import Judges
 import Testing
 
 @testable import Apply
@@ -33,5 +35,24 @@ struct MemoryLimitsTests {
         #expect(MemoryLimits.lowered(from: pods(nil), to: pods("6Mi")) == ["erp"])
         #expect(MemoryLimits.lowered(from: pods("1Gi"), to: pods("1Gi", "512Mi")) == ["erp"])
         #expect(MemoryLimits.lowered(from: pods("1Gi"), to: pods("1Gi", "1Gi")).isEmpty, "one more replica")
+    }
+
+    private func limits(_ limit: String, peakInMiB: Double?, inFile: [String]? = nil) -> LowerLimits {
+        let after = [Service(name: "pod", workload: "erp", memoryLimit: limit)]
+        var limits = LowerLimits(from: [], to: after, inFiles: ["values.yaml": inFile ?? [limit]])
+        limits.peaks["erp"] = peakInMiB.map { $0 * 1024 * 1024 }
+        return limits
+    }
+
+    @Test func `a limit fails below its peak, and passes from twice its peak`() {
+        #expect(limits("64Mi", peakInMiB: 65).check?.holds == false)
+        #expect(limits("64Mi", peakInMiB: 33).check?.holds == true)
+        #expect(limits("64Mi", peakInMiB: 33).doubt?.result == .unproven)
+        #expect(limits("64Mi", peakInMiB: 32).doubt == nil)
+    }
+
+    @Test func `a limit whose peak is not known stays unproven`() {
+        #expect(limits("64Mi", peakInMiB: nil).doubt != nil)
+        #expect(limits("64Mi", peakInMiB: 1, inFile: ["64Mi", "8Mi"]).doubt != nil, "a job has the second")
     }
 }

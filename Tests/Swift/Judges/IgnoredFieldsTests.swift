@@ -12,8 +12,14 @@ struct IgnoredFieldsTests {
         let components: [Component]
     }
 
+    private static let demand =
+        "spec.template.spec.affinity.nodeAffinity.requiredDuringScheduling.nodeSelectorTerms[0].matchExpressions[0]"
     private static let base: IgnoredFields.Objects = [
         "Deployment shop/shop": ["spec.replicas": "1"],
+        "Deployment shop/spread": ["spec.template.spec.tolerations[0].key": "pi"],
+        "Ingress shop/other": [
+            "spec.ingressClassName": "nginx", "metadata.annotations.nginx.org/guard": "on",
+        ],
         "Ingress shop/shop": ["metadata.annotations.cert-manager.io/cluster-issuer": "acme"],
         "PersistentVolumeClaim shop/data": ["spec.storageClassName": "longhorn"],
         "NetworkPolicy shop/closed": ["spec.policyTypes": "Ingress"],
@@ -25,7 +31,9 @@ struct IgnoredFieldsTests {
             .standardized
         let text = try String(contentsOf: file, encoding: .utf8)
             .replacing(
-                #""{kinds}""#, with: "Certificate.cert-manager.io\n        - VaultAuth.secrets.hashicorp.com"
+                #""{kinds}""#,
+                with: ["Certificate.cert-manager.io", "VaultAuth.secrets.hashicorp.com", "ServiceMonitor.*"]
+                    .joined(separator: "\n        - ")
             )
             .replacing("{skipped}", with: "Application.argoproj.io/longhorn*")
         let lists = try YAMLDecoder().decode(Parity.self, from: text).components.flatMap { $0.ignores ?? [:] }
@@ -47,6 +55,11 @@ struct IgnoredFieldsTests {
         ("PersistentVolumeClaim shop/new", "spec.storageClassName=longhron"),
         ("Ingress shop/shop", "spec.ingressClassName=nginx"),
         ("Ingress shop/shop", "metadata.annotations.cert-manager.io/cluster-issuer=staging"),
+        ("Ingress shop/shop", "metadata.annotations.kubernetes.io/ingress.class=nginx"),
+        ("Ingress shop/other", "metadata.annotations.nginx.org/rewrites=all"),
+        ("Deployment shop/spread", "spec.template.spec.tolerations[0].key=other"),
+        ("Deployment shop/shop", "\(demand).operator=In"),
+        ("PersistentVolumeClaim shop/data", "metadata.annotations.longhorn.io/replicas=1"),
         ("IngressRoute.traefik.io shop/new", "spec.tls.certResolver=acme"),
         ("Middleware.traefik.io shop/new", "spec.plugin.crowdsec.enabled=True"),
         ("Certificate.cert-manager.io shop/shop", "spec.secretName=other"),
@@ -66,6 +79,15 @@ struct IgnoredFieldsTests {
         ("Ingress shop/shop", "metadata.annotations.traefik.ingress.kubernetes.io/router.priority=5"),
         ("VaultAuth.secrets.hashicorp.com shop/shop", "spec.mount=kubernetes"),
         ("Application.argoproj.io argocd/shop", "spec.project=default"),
+        ("Ingress shop/shop", "metadata.annotations.external-dns.alpha.kubernetes.io/ttl=60"),
+        ("Deployment shop/spread", "spec.template.spec.tolerations[1].key=other"),
+        ("Deployment shop/shop", "\(demand).operator=NotIn"),
+        (
+            "Deployment shop/shop",
+            "spec.template.spec.affinity.nodeAffinity.preferredDuringScheduling[0].weight=1"
+        ),
+        ("HorizontalPodAutoscaler shop/shop", "spec.maxReplicas=3"),
+        ("ServiceMonitor.monitoring.coreos.com shop/shop", "spec.jobLabel=shop"),
     ])
     func `any other change is not`(object: String, field: String) throws {
         #expect(try changes(setting: field, of: object).isEmpty)
@@ -74,5 +96,11 @@ struct IgnoredFieldsTests {
     @Test func `a removed policy is named, and a removed route is left to the questions`() throws {
         #expect(
             try changes(to: [:]) == ["Certificate.cert-manager.io shop/shop", "NetworkPolicy shop/closed"])
+    }
+
+    @Test func `a removed guard of another controller is named`() throws {
+        var objects = Self.base
+        objects["Ingress shop/other"]?["metadata.annotations.nginx.org/guard"] = nil
+        #expect(try changes(to: objects) == ["Ingress shop/other"])
     }
 }

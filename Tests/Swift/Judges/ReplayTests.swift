@@ -61,9 +61,11 @@ struct ReplayTests {
         async throws -> Verdict
     {
         var record = try await Self.record(name)
-        var rules = try #require(record.rules)
-        change(&rules)
-        record.rules = rules
+        // A change that needs no lab has no rules.
+        if var rules = record.rules {
+            change(&rules)
+            record.rules = rules
+        }
         return Ruling.verdict(on: record)
     }
 

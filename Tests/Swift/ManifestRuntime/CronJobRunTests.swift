@@ -43,13 +43,14 @@ struct CronJobRunTests {
             kubectl() {
                 case $* in
                     *\(field)*) echo 2 ;;
-                    *logs*) printf 'Found 2 pods\\nfind: unrecognized: -delete\\n' ;;
+                    *logs*) printf 'Found 2 pods\\nfind: unrecognized: -delete\\n\\nUsage: find\\n  -quit\\n' ;;
                 esac
             }
 
             """
         let ended = try await HostCommand.run(
-            ["bash", "-euo", "pipefail", "-c", kubectl + CronJobRun("tools/backup").script], deadline: .seconds(100))
+            ["bash", "-euo", "pipefail", "-c", kubectl + CronJobRun("tools/backup").script],
+            deadline: .seconds(100))
         #expect(ended.exit == 1 && ended.errorText == "its job has failed: find: unrecognized: -delete\n")
     }
 

@@ -41,6 +41,7 @@ struct Attempt: Sendable {
     /// Computes the verdict again, ignoring harmless differences such as a new time of the last login.
     private mutating func judgeAgainWithoutHarmlessDifferences() async {
         do {
+            if record.mayBeExcusedByRestart(verdict) { try await TryPlainRestart().run(in: lab, &record) }
             try await TryRemakingFiles().run(in: lab, &record)
             try await AskQuietRuns().run(in: lab, &record)
         } catch {

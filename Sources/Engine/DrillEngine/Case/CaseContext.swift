@@ -85,7 +85,7 @@ package struct CaseContext: Sendable {
     }
 
     private static func noteOnMissingStore(in project: Checkout) -> String {
-        let fact = "The lab has no store, so no loss of writes was measured."
+        let fact = Verdict.missingStore
         guard project.kind == .repository else { return fact }
         return "\(fact) To find stores, run `drillctl up`, and then `drillctl init` again."
     }

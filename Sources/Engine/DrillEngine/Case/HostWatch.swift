@@ -147,7 +147,8 @@ extension Error {
         case let error as NotYet: error.isTimeout
         case let error as DrillError: error.isTimeout
         case let error as ControlError: error.kind == .timedOut
-        default: self is Unhealthy
+        case let error as Unhealthy: !error.isCertain
+        default: false
         }
     }
 }

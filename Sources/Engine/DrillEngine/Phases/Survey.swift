@@ -103,7 +103,7 @@ struct TryRemakingFiles: Phase {
     let cause = Verdict.Cause.survey
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, !Ruling.hasFailedEarly(record) else { return }
+        guard let rules = record.rules, !Ruling.hasFailedEarly(record), !record.hasLostClaim else { return }
         // The test needs the lab without the change. The quiet runs use that lab too.
         guard let base = lab.quietRuns?.lab as? QuietRunMaker else { return }
         guard let trials = record.survey?.remakeTrials(by: rules), !trials.isEmpty else { return }

@@ -45,7 +45,7 @@ extension SurveyedSystem {
         while true {
             let latestSurvey = try await settledSurvey(withData: withData, after: before)
             let comparison = compare(latestSurvey)
-            let waitingMayHelp = comparison.mayPass && .now < deadline
+            let waitingMayHelp = comparison.mayPass && !comparison.hasLostClaim && .now < deadline
             let needsSecondSurvey = readsTwice && isFirstSurvey && !comparison.differences.isEmpty
             guard waitingMayHelp || needsSecondSurvey else { return (latestSurvey, comparison) }
             isFirstSurvey = false

@@ -52,6 +52,10 @@ package protocol SurveyedSystem: SystemUnderTest {
     ///
     /// The test stops the service, deletes the files, and starts the service again. So it may harm the lab.
     func remadeFiles(in trial: RemakeTrial) async throws -> Set<String>
+    /// Restarts some services, and returns when their managers take them for started.
+    func perform(_ restart: PlainRestart) async throws
+    /// Returns the most memory that each container of a pod has needed so far, in bytes, by ``Service/workload``.
+    func memoryPeaks() async throws -> [String: Double]
 
     /// Chooses questions from a survey of the healthy lab, and returns them with the lab's answers.
     ///
@@ -79,6 +83,10 @@ extension SurveyedSystem {
     package func probeWithoutMachine() async throws -> String? { nil }
     package func likelyCauses(of failure: String, since seconds: Double) async -> [String] { [] }
     package func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> { [] }
+    package func perform(_ restart: PlainRestart) async throws {
+        throw NotYet("this lab restarts no service")
+    }
+    package func memoryPeaks() async throws -> [String: Double] { [:] }
 }
 
 /// A lab has not become healthy after a boot.

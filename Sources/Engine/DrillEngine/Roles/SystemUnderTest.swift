@@ -65,6 +65,8 @@ extension SystemUnderTest {
     /// The names of the failed checks, such as the probes of `profile.yml`.
     package let names: [String]
     package let explanation: Explanation
+    /// Whether more time could not have helped, so that a busy host is no excuse.
+    package var isCertain = false
 
     /// Creates the error from one line for each failed check; the text before a line's first colon is the check's name.
     public init(_ parts: [String]) {

@@ -27,11 +27,14 @@ package enum MemoryLimits {
         lowers(limits(in: before), to: limits(in: after))
     }
 
-    /// Whether a limit may have been added or lowered, given the limits before and after a change.
-    ///
-    /// Limits that are in both lists are ignored. The others are sorted by size, and compared in pairs. For example, from
-    /// `[1g, 4g]` to `[2g, 1g]`, the `1g` is ignored, and `4g` is lowered to `2g`.
-    private static func lowers(_ before: [String], to after: [String]) -> Bool {
+    /// The limits in the new text of a file that the old text lacks.
+    static func new(from before: String, to after: String) -> [String] {
+        difference(from: limits(in: before), to: limits(in: after)).onlyAfter
+    }
+
+    private static func difference(from before: [String], to after: [String])
+        -> (onlyBefore: [String], onlyAfter: [String])
+    {
         var onlyBefore = before
         var onlyAfter = [String]()
         for limit in after {
@@ -41,6 +44,15 @@ package enum MemoryLimits {
                 onlyAfter.append(limit)
             }
         }
+        return (onlyBefore, onlyAfter)
+    }
+
+    /// Whether a limit may have been added or lowered, given the limits before and after a change.
+    ///
+    /// Limits that are in both lists are ignored. The others are sorted by size, and compared in pairs. For example, from
+    /// `[1g, 4g]` to `[2g, 1g]`, the `1g` is ignored, and `4g` is lowered to `2g`.
+    private static func lowers(_ before: [String], to after: [String]) -> Bool {
+        let (onlyBefore, onlyAfter) = difference(from: before, to: after)
         let oldSizes = onlyBefore.compactMap(bytes).sorted()
         let newSizes = onlyAfter.compactMap(bytes).sorted()
         // A limit such as `$LIMIT` has no known size, so it may be lower than before.
@@ -84,7 +96,7 @@ package enum MemoryLimits {
     /// Converts a size such as `512Mi` or `1g` to bytes; nil if the text is not a size.
     ///
     /// The result is approximate, because `M` and `Mi` both count as a power of 1024.
-    private static func bytes(_ size: String) -> Double? {
+    static func bytes(_ size: String) -> Double? {
         guard let match = size.lowercased().wholeMatch(of: /([0-9.]+)([kmgt]?)i?b?/),
             let number = Double(match.1)
         else { return nil }

@@ -91,7 +91,7 @@ package struct ProfileChange: Sendable {
 
     /// What the lab says of the images that the change has replaced.
     func replacedImages(in sandbox: Sandbox) async throws -> [ReplacedImage] {
-        guard !images.new.isEmpty else { return [] }
+        guard rollout.hasNewImages else { return [] }
         let testbed = try after.testbed(in: sandbox)
         guard let gitOps = after.gitOps else { return try await DockerImages.replacements(in: testbed) }
         return try await gitOps.images(in: testbed).replaced
@@ -156,10 +156,23 @@ package struct ProfileChange: Sendable {
         return record
     }
 
-    package var filesWithLowerMemoryLimits: [String] {
-        rollout.appliedFiles.filter {
-            MemoryLimits.areLowered(from: text(of: $0, in: before), to: text(of: $0, in: after))
+    ///
+    /// Each file has its new limits.
+    var lowerMemoryLimits: [String: [String]] {
+        rollout.appliedFiles.reduce(into: [:]) { limits, file in
+            let old = text(of: file, in: before)
+            let new = text(of: file, in: after)
+            if MemoryLimits.areLowered(from: old, to: new) {
+                limits[file] = MemoryLimits.new(from: old, to: new)
+            }
         }
+    }
+
+    /// Those files whose limits only an enforcing lab can prove.
+    ///
+    /// The limit of a pod is compared with its peak.
+    package var filesThatNeedEnforcedLimits: [String] {
+        after.gitOps == nil ? lowerMemoryLimits.keys.sorted() : []
     }
 
     /// Throws for an edited inventory that no sandbox may get, before a lab is started for it.

@@ -38,7 +38,7 @@ struct ApplyChange: Phase {
         await lab.probing.stop(in: lab, &record)
         let haveAllChecksPassed = record.holds
         if haveAllChecksPassed, let servicesBefore {
-            try await markUnprovenIfLimitsAreLower(comparedWith: servicesBefore, in: lab, &record)
+            try await checkLowerLimits(comparedWith: servicesBefore, in: lab, &record)
         }
     }
 
@@ -98,18 +98,19 @@ struct ApplyChange: Phase {
     }
 
     /// Where memory limits are not enforced, a healthy lab does not prove that a new or lower limit is safe.
-    private func markUnprovenIfLimitsAreLower(
+    private func checkLowerLimits(
         comparedWith servicesBefore: [Service], in lab: CaseContext, _ record: inout CaseRecord
     ) async throws {
         guard let servicesAfter = try await servicesIfLimitsAreIgnored(in: lab) else { return }
-        let withLowerLimits =
-            MemoryLimits.lowered(from: servicesBefore, to: servicesAfter) + change.filesWithLowerMemoryLimits
-        guard !withLowerLimits.isEmpty else { return }
-        record.doubts.append(
-            .unproven(
-                .memoryLimit,
-                "the change adds or lowers a memory limit, and these machines enforce none: \(withLowerLimits.joined(separator: ", "))",
-                next: "drillctl apply --provider qemu"))
+        var limits = LowerLimits(from: servicesBefore, to: servicesAfter, inFiles: change.lowerMemoryLimits)
+        guard !limits.isEmpty else { return }
+        // A limit without a peak stays unproven.
+        limits.peaks = (try? await lab.system.surveyed?.memoryPeaks()) ?? [:]
+        if let check = limits.check { lab.addCheck(check, to: &record) }
+        guard record.holds else { return }
+        if let doubt = limits.doubt { return record.doubts.append(doubt) }
+        record.draft.note(
+            "These machines enforce no memory limit. Each new one is at least twice the peak in the lab.")
     }
 
     /// Waits until the probes succeed, and returns what they have observed.

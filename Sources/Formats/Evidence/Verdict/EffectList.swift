@@ -10,7 +10,7 @@ struct EffectList {
     private struct Line {
         let sign: String
         let what: String
-        let detail: String
+        var detail: String
         /// Whether it is printed even if the list is too long.
         var mustStay = false
     }
@@ -44,7 +44,9 @@ struct EffectList {
         repeat {
             lines = losses + groups.flatMap(Self.lines) + Self.line(forUntouched: untouched)
         } while lines.count > limit ?? .max && Self.sumUpLargest(of: &groups)
-        guard let limit, lines.count > limit else { return }
+        guard let limit else { return }
+        lines = lines.map(Self.shortened)
+        guard lines.count > limit else { return }
         let kept = lines.enumerated().filter { index, line in index < limit - 1 || line.mustStay }
         leftOut = lines.count - kept.count
         lines = kept.map(\.element)
@@ -59,6 +61,15 @@ struct EffectList {
             return "\(line.sign) \(words)"
         }
         return shown + (leftOut == 0 ? [] : ["`drillctl report` lists \(leftOut.withCommas) more."])
+    }
+
+    /// Keeps the first three differences of a changed item.
+    private static func shortened(_ line: Line) -> Line {
+        let phrases = line.detail.split(separator: ", ")
+        guard line.sign == "~", !line.mustStay, phrases.count > 4 else { return line }
+        var short = line
+        short.detail = phrases.prefix(3).joined(separator: ", ") + ", and \(phrases.count - 3) more"
+        return short
     }
 
     private static func line(for effect: Effect) -> Line {

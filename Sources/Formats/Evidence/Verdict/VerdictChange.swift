@@ -126,6 +126,8 @@ extension Verdict {
         package var databases: [Database]?
         /// The longest outage of each store, page and port that was judged, in seconds; absent if none was judged.
         package var judgedOutageSeconds: [String: Double]?
+        /// Those of the verdict's notes that any change of this lab gets; absent if there are none.
+        package var notesOnLab: [String]?
 
         package init() {}
 

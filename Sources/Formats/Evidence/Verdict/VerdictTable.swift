@@ -2,7 +2,7 @@ extension VerdictList {
     /// The verdicts as a table for a terminal, in colour only if asked for.
     ///
     /// There is one row for each case, then a block for each case that has not passed, the cases that were not run, the
-    /// notes, and the counts.
+    /// notes, and the counts. A run of one change has no rows: it begins with the verdict and its cause.
     public func table(color: Bool = false) -> String { table(color: color, length: .usual) }
 
     /// How much of an applied change a table shows.
@@ -21,7 +21,9 @@ extension VerdictList {
             [header] + verdicts.map(Self.cells)
             + notRun.map { [Self.name($0).withoutControls, "not run", "-", "-", "-"] }
         let widths = Self.widths(of: rows)
-        var lines = rows.flatMap { Self.lines($0, widths: widths, color: color) }
+        var lines =
+            onlyChange.map { Self.heading(of: $0, color: color) }
+            ?? rows.flatMap { Self.lines($0, widths: widths, color: color) }
         for paragraph in paragraphs(length) where !paragraph.isEmpty {
             lines += [""] + paragraph.map(\.withoutControls)
         }
@@ -55,13 +57,28 @@ extension VerdictList {
     /// The line limits of a brief table: for effects and remarks together, and for the remarks alone.
     private static let briefLines = (all: 14, remarks: 5)
 
+    private var onlyChange: Verdict? { notRun.isEmpty ? verdicts.onlyChange : nil }
+
+    /// The verdict of a change, its cause, and what was measured.
+    private static func heading(of verdict: Verdict, color: Bool) -> [String] {
+        let found = Diagnosis(verdict)
+        let result = color ? verdict.result.rawValue.painted(verdict.result.color) : verdict.result.rawValue
+        let details = (found?.details ?? []) + [verdict.measuresOfChange].compactMap(\.self)
+        return [result + ": \(name(verdict)): \(found?.headline ?? verdict.reason)".withoutControls]
+            + details.map { "  \($0)".withoutControls }
+    }
+
     /// The paragraphs between the table's rows and the counts.
     private func paragraphs(_ length: Length) -> [[String]] {
+        let remarks = remarks(withNotesOnLab: length == .full)
         guard length == .brief, verdicts.allSatisfy({ $0.result == .passed }) else {
             let effects = verdicts.map {
                 Self.effects(of: $0, within: length == .full ? nil : EffectList.screen)
             }
-            return effects + verdicts.map(Self.block) + [remarks, pointerToReport]
+            guard let onlyChange else {
+                return effects + verdicts.map(Self.block) + [remarks, pointerToReport]
+            }
+            return effects + [Diagnosis(onlyChange).map { ["next: \($0.next)"] } ?? [], remarks]
         }
         var shown = remarks
         if shown.count > Self.briefLines.remarks {
@@ -103,7 +120,7 @@ extension VerdictList {
     }
 
     /// Why cases were not run, and the verdicts' notes and warnings, each once.
-    private var remarks: [String] {
+    private func remarks(withNotesOnLab: Bool) -> [String] {
         let needs = notRun.map {
             "not run: \(Self.name($0)): needs \($0.missingCapabilities.joined(separator: ", ")); "
                 + "run it with: \($0.command)"
@@ -113,7 +130,9 @@ extension VerdictList {
             (verdict.warnings ?? []).map { "warning: \(verdict.drill): \($0)" }
         }
         let advice = verdicts.flatMap { $0.result == .passed ? [] : $0.advice ?? [] }
-        let notes = verdicts.flatMap { $0.notes ?? [] }.filter { !advice.contains($0) }.map { note in
+        let leftOut = advice + (withNotesOnLab ? [] : verdicts.flatMap { $0.change?.notesOnLab ?? [] })
+        let notes = verdicts.flatMap { $0.notes ?? [] }.filter { !leftOut.contains($0) }.map { note in
+            if onlyChange != nil { return "note: \(note)" }
             let own = verdicts.filter { $0.notes?.contains(note) == true }
             let drills = Set(own.map(\.drill)).sorted().joined(separator: ", ")
             return "note: \(own.count == 1 ? Self.name(own[0]) : "\(own.count) cases of \(drills)"): \(note)"
@@ -150,16 +169,13 @@ extension VerdictList {
     private static func cells(_ verdict: Verdict) -> [String] {
         let recovery = verdict.recoverySeconds?.asTime ?? "-"
         let budget = verdict.budgetSeconds.map { " of \($0.asTime)" } ?? ""
-        let gone = verdict.ledger.conceded > 0 ? ", \(verdict.ledger.conceded) allowed" : ""
-        let unread = verdict.unreadStores.map { "; not read back: \($0.joined(separator: ", "))" } ?? ""
-        let lost =
-            verdict.hasNoStore == true
-            ? "not measured"
-            : verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)\(unread)" }
+        let lost = verdict.hasNoStore == true ? "not measured" : verdict.lostWrites
         let declared =
             verdict.result == .passed ? verdict.survey?.declaredShare.map { ", \($0) declared" } : nil
         // The count of lost writes alone would hide that the change lost other data.
-        let hasLosses = verdict.change.map { $0.count(of: .lost) + $0.count(of: .declared) > 0 } == true
+        let hasLosses = (verdict.change?.effects ?? []).contains {
+            [.lost, .declared].contains($0.kind) && $0.what != "outage"
+        }
         return [
             name(verdict), verdict.result.rawValue + (declared ?? ""), verdict.longestOutage ?? "-",
             recovery + budget,

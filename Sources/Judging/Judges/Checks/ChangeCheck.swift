@@ -49,6 +49,10 @@ struct ChangeCheck {
     func fill(_ verdict: inout Verdict) {
         verdict.change = report
         for note in surveys.flatMap(\.limits) + (summary?.notes ?? []) { verdict.noteOnce(note) }
+        for note in summary?.notesOnLab ?? [] { verdict.noteOnce(note) }
+        let ofMissingStore = (verdict.notes ?? []).filter { $0.hasPrefix(Verdict.missingStore) }
+        let notesOnLab = ofMissingStore + (summary?.notesOnLab ?? [])
+        if !notesOnLab.isEmpty { verdict.change?.notesOnLab = notesOnLab }
         for warning in summary?.warnings ?? [] { verdict.warn(warning) }
         mentionUnappliedFiles(in: &verdict)
     }

@@ -70,7 +70,11 @@ struct ChangeSummary {
     var gaps: [BackupCheck.Gap] { backups?.gaps.filter { allowed.matching($0.entry).isEmpty } ?? [] }
 
     var success: String {
-        if findings.isEmpty { return "all old data is still there" }
+        if findings.isEmpty {
+            let isAllRead = comparisons.allSatisfy(\.unread.isEmpty)
+            return isAllRead
+                ? "all old data is still there" : "nothing is lost of the data that could be read"
+        }
         let isDeclared = findings.allSatisfy { $0.kind == .declared }
         return isDeclared ? "nothing is lost but what is declared" : "nothing was lost before the reboot"
     }
@@ -88,7 +92,7 @@ struct ChangeSummary {
                 .changed, "probe \(probe)", "failed for about \(seconds.asTime)")
         }
         let joined = Effect.joiningPrograms(harmless.joiningAccounts(others), besides: harmless.kept.data)
-        let ofItems = (findings + HarmlessEffects.listing(joined)).map(grouped)
+        let ofItems = (findings + HarmlessEffects.listing(joined) + harmless.chartVersions).map(grouped)
         return (ofItems + ofBackups + ofProbes).orderedByKind
     }
 
@@ -171,8 +175,13 @@ struct ChangeSummary {
                 "These are no data, since a restart of their service makes them again: \(remade.map(\.label).inWords)."
             )
         }
-        guard let unsaved = backups?.neverSaved, !unsaved.isEmpty else { return notes }
-        return notes + ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
+        return notes
+    }
+
+    /// The notes that do not depend on the change.
+    var notesOnLab: [String] {
+        guard let unsaved = backups?.neverSaved, !unsaved.isEmpty else { return [] }
+        return ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
     }
 
     /// Returns advice on how to allow lost data or a broken backup with `--may-differ`.

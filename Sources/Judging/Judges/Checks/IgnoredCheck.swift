@@ -7,7 +7,13 @@ enum IgnoredCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let objects = judged.record.change?.ignored?.changes(in: judged.record.survey) ?? []
         // The gate asks for the approval with the plain case.
-        guard !objects.isEmpty, verdict.badNight == nil else { return CheckResult() }
+        guard verdict.badNight == nil else { return CheckResult() }
+        let harmless = judged.record.change?.ignored?.harmlessChanges(in: judged.record.survey) ?? []
+        if !harmless.isEmpty {
+            let words = harmless.map { "\($0.path) (\($0.reason ?? ""))" }
+            verdict.noteOnce("These edits had no effect in the lab, and take nothing away: \(words.inWords).")
+        }
+        guard !objects.isEmpty else { return CheckResult() }
         verdict.change?.notApplied += objects
         let explanation = Explanation(
             ["the lab cannot show what this change does in production"]

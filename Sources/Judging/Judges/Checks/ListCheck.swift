@@ -5,9 +5,6 @@ import Ledger
 ///
 /// Such a case has a list of named checks, and passes only if all of them succeed.
 enum ListCheck {
-    static let emulatedOutage =
-        "on emulated machines, which are slower than prod's, a long outage proves nothing"
-
     /// Also adds the checks `outage` and `ledger` to the verdict's list.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let readings = LedgerCheck.all(in: record)
@@ -17,18 +14,18 @@ enum ListCheck {
         let accounts = readings.first?.accounts ?? []
         // Judging outages and lost writes needs a reading of all stores. A case that stopped early may lack some.
         let hasReadStoresNormally = readings.first?.reading.occasion == .recovered
-        if hasReadStoresNormally, let doubt = addStoreChecks(for: accounts, of: record, to: &verdict) {
-            return [doubt]
-        }
+        let toStores = hasReadStoresNormally ? addStoreChecks(for: accounts, of: record, to: &verdict) : nil
+        if let toStores, toStores.result == .unproven { return [toStores] }
         let doubtsOfEarlyPhases = record.doubts.filter { !$0.isOfLaterPhase }
         // If the change could not be applied, or left the lab unhealthy, report that cause and not the checks that it
         // broke.
         if let failure = record.change?.failure, record.earlyEnding == nil {
             return [failure] + doubtsOfEarlyPhases
         }
-        let checks = verdict.checks ?? []
+        // An outage that was only too long has its own objection, which is the same as for a page.
+        let checks = (verdict.checks ?? []).filter { toStores == nil || $0.name != "outage" }
         return objections(toChecks: checks, of: record, hasDamagedWrites: accounts.hasDamagedWrites)
-            + doubtsOfEarlyPhases
+            + [toStores].compactMap(\.self) + doubtsOfEarlyPhases
     }
 
     static func success(of verdict: Verdict) -> String {
@@ -68,7 +65,7 @@ enum ListCheck {
 
     /// Adds the checks `outage` and `ledger` to the verdict, if the lab has stores.
     ///
-    /// - Returns: An objection that makes the case unproven, if the writes or the outage cannot be judged; otherwise nil.
+    /// - Returns: An objection if the writes cannot be judged, or if an outage was too long but has lost nothing.
     private static func addStoreChecks(
         for accounts: [LedgerAccount], of record: CaseRecord, to verdict: inout Verdict
     ) -> Objection? {
@@ -79,10 +76,15 @@ enum ListCheck {
         if let doubt = doubtAboutWrites(in: accounts, of: record) { return doubt }
         let gaps = accounts.map { Gap(of: $0, in: record) }
         recordOutages(gaps, allowed: record.allowedOutage, in: &verdict)
-        let outage = outageCheck(for: gaps, allowed: record.allowedOutage)
-        verdict.add(outage)
+        // An empty list of gaps fails the check too.
+        let worst = gaps.max { $0.excess < $1.excess }
+        let seen = worst?.words ?? "no store accepts writes"
+        verdict.add(Verdict.Check(name: "outage", holds: worst.map { $0.excess <= 0 } ?? false, seen: seen))
         verdict.add(ledgerCheck(for: accounts, acknowledged: verdict.ledger.acknowledged))
-        return record.host.isEmulating ? doubtAboutEmulatedOutage(outage, accounts: accounts) : nil
+        guard let worst, worst.excess > 0, worst.seconds.isFinite, !accounts.hasDamagedWrites else {
+            return nil
+        }
+        return worst.limit.objection(toOutageOf: worst.seconds, until: worst.end, words: "outage: \(seen)")
     }
 
     private static func doubtAboutWrites(in accounts: [LedgerAccount], of record: CaseRecord) -> Objection? {
@@ -90,16 +92,6 @@ enum ListCheck {
         let areAllWritesFound = accounts.count == record.ledger.stores.count && complaints.isEmpty
         if areAllWritesFound || accounts.hasDamagedWrites { return nil }
         return .unproven(.check, "it is not known whether writes were lost: \(complaints)")
-    }
-
-    /// Emulated machines are slower than production, so a long outage proves nothing there.
-    private static func doubtAboutEmulatedOutage(_ outage: Verdict.Check, accounts: [LedgerAccount])
-        -> Objection?
-    {
-        let doAllStoresWorkAgain = accounts.allSatisfy { $0.outage != nil }
-        let isOnlyTooSlow = !outage.holds && !accounts.hasDamagedWrites && doAllStoresWorkAgain
-        guard isOnlyTooSlow else { return nil }
-        return .unproven(.check, Explanation([emulatedOutage, "outage: \(outage.seen)"]))
     }
 
     private static func ledgerCheck(for accounts: [LedgerAccount], acknowledged: Int) -> Verdict.Check {
@@ -123,18 +115,6 @@ enum ListCheck {
         }
         verdict.change?.judgedOutageSeconds = secondsByStore
     }
-
-    /// An empty list of gaps fails the check too.
-    private static func outageCheck(for gaps: [Gap], allowed: Double) -> Verdict.Check {
-        let longest = gaps.max { $0.seconds < $1.seconds }
-        let store = longest?.store ?? "no store"
-        let seconds = longest?.seconds ?? .infinity
-        let seen =
-            seconds.isFinite
-            ? "\(store) acknowledged no write for \(seconds.asTime); \(allowed.asTime) is allowed"
-            : "\(store) no longer accepts writes"
-        return Verdict.Check(name: "outage", holds: seconds <= allowed, seen: seen)
-    }
 }
 
 /// The longest time between two acknowledged writes to one store.
@@ -148,10 +128,23 @@ private struct Gap {
     let seconds: Double
     /// Whether the store's client has noticed an outage.
     let wasInterrupted: Bool
+    /// When the store accepted writes again; nil if no write has failed.
+    let end: Double?
+    let limit: OutageLimit
+
+    var excess: Double { seconds - limit.seconds }
+
+    var words: String {
+        seconds.isFinite
+            ? "\(store) acknowledged no write for \(seconds.asTime); \(limit.words)"
+            : "\(store) no longer accepts writes"
+    }
 
     init(of account: LedgerAccount, in record: CaseRecord) {
         store = account.store
         wasInterrupted = account.outage != 0
+        limit = OutageLimit(of: store, in: record)
+        end = account.outage.flatMap { outage in outage > 0 ? record.injected.map { $0 + outage } : nil }
         let acceptsWritesAgain = account.outage != nil
         let measuredSeconds = acceptsWritesAgain ? (account.longestGap ?? .infinity) : .infinity
         let extraPauseOfClient = record.ledger.pauses[account.store, default: 0]

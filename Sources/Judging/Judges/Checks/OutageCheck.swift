@@ -8,15 +8,18 @@ enum OutageCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let record = judged.record
         guard let change = record.change, record.holds else { return CheckResult() }
-        let outages = (change.outages ?? [:]).map { probe, span in Outage(probe: probe, span: span) }
+        let outages = (change.outages ?? [:]).map { probe, span in
+            Outage(probe: probe, span: span, limit: OutageLimit(of: probe, in: record))
+        }
         report(outages, of: record, in: &verdict)
         var result = CheckResult(name: "pages and ports", isEnforced: judged.isEnforced)
         if let userLimit = record.declaredOutage { result.usedDeclarations = [userLimit.entry] }
-        guard let longest = longest(of: outages) else { return result }
-        let allowed = record.allowedOutage
-        let words = "\(longest.probe) was down for \(longest.seconds.asTime); \(allowed.asTime) is allowed"
-        if longest.seconds > allowed {
-            result.objections = [objection(to: longest, words: words, in: record)]
+        guard let worst = worst(of: outages) else { return result }
+        let words = "\(worst.probe) was down for \(worst.seconds.asTime); \(worst.limit.words)"
+        if worst.excess > 0 {
+            result.objections = [
+                worst.limit.objection(toOutageOf: worst.seconds, until: worst.span.upperBound, words: words)
+            ]
         }
         result.success = words
         return result
@@ -37,27 +40,19 @@ enum OutageCheck: Check {
     private struct Outage {
         let probe: String
         let span: ClosedRange<Double>
+        let limit: OutageLimit
 
         var seconds: Double { span.upperBound - span.lowerBound }
+        var excess: Double { seconds - limit.seconds }
     }
 
-    /// Of several equally long outages, the one whose probe comes first by name is returned.
-    private static func longest(of outages: [Outage]) -> Outage? {
+    /// The outage that comes closest to its limit, or exceeds it most.
+    ///
+    /// Of equal ones, the first by name is returned.
+    private static func worst(of outages: [Outage]) -> Outage? {
         let sortedByProbe = outages.sorted { $0.probe < $1.probe }
-        let mostSeconds = outages.map(\.seconds).max()
-        return sortedByProbe.first { $0.seconds == mostSeconds }
-    }
-
-    private static func objection(to outage: Outage, words: String, in record: CaseRecord) -> Objection {
-        if record.host.isEmulating {
-            return .unproven(.outage, Explanation([ListCheck.emulatedOutage, words]))
-        }
-        let explanation = Explanation([words], next: DeclaredOutage.advice(after: outage.seconds))
-        let excessSeconds = outage.seconds - record.allowedOutage
-        // Keep the period of the outage, so that the failure can be excused if the host was busy during it.
-        let wait = Objection.Wait(
-            from: outage.span.lowerBound, to: outage.span.upperBound, lacking: excessSeconds)
-        return .failed(.outage, explanation, after: wait)
+        let mostExcess = outages.map(\.excess).max()
+        return sortedByProbe.first { $0.excess == mostExcess }
     }
 }
 
@@ -94,6 +89,6 @@ package struct DeclaredOutage {
 extension CaseRecord {
     var declaredOutage: DeclaredOutage? { rules?.mayDiffer.compactMap(DeclaredOutage.init).last }
 
-    /// The number of seconds for which a change may keep a store, a page or a port down.
+    /// The number of seconds for which a change may keep a store, a page or a port down, before any plain restart.
     package var allowedOutage: Double { declaredOutage?.seconds ?? ledger.allowedOutage }
 }

@@ -43,6 +43,8 @@ package struct ChangeRecord: Codable, Sendable {
     package var clientProbes: Set<String>?
     /// For each of ``clientProbes``, the longest period in which the probe failed without a break.
     package var outages: [String: ClosedRange<Double>]?
+    /// The outage of each store and probe after a plain restart in the base; nil if that was not tried.
+    package var plainRestartSeconds: [String: Double]?
     /// What the lab ignores; nil in a record of version 1.7 or older.
     package var ignored: IgnoredRecord?
     /// The workloads of Kubernetes; nil if the lab has no cluster.

@@ -11,12 +11,23 @@ package struct IgnoredFields: Codable, Sendable {
 
     package init(_ patterns: [String: [String]]) { self.patterns = patterns }
 
-    /// Returns each object in which something has changed that the lab ignores.
+    /// Returns each object in which something has changed that the lab ignores, and that could take something away.
     package func changes(from old: Objects, to new: Objects) -> [Verdict.ChangeReport.UnappliedFile] {
+        objects(with: .risky, from: old, to: new)
+    }
+
+    /// Returns each object in which something has changed that the lab ignores, but that takes nothing away.
+    func harmlessChanges(from old: Objects, to new: Objects) -> [Verdict.ChangeReport.UnappliedFile] {
+        objects(with: .harmless, from: old, to: new)
+    }
+
+    private func objects(with edit: Rule.Edit, from old: Objects, to new: Objects)
+        -> [Verdict.ChangeReport.UnappliedFile]
+    {
         let changed = Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }
         return changed.sorted().compactMap { object in
             let subjects = patterns.keys.sorted().filter { subject in
-                Rule(patterns[subject, default: []]).applies(to: object, from: old, to: new)
+                Rule(patterns[subject, default: []]).edit(of: object, from: old, to: new) == edit
             }
             guard !subjects.isEmpty else { return nil }
             return .init(object, because: "the lab ignores \(subjects.joined(separator: ", and "))")
@@ -26,6 +37,8 @@ package struct IgnoredFields: Codable, Sendable {
 
 /// The patterns for one subject.
 private struct Rule {
+    enum Edit { case harmless, risky }
+
     private let patterns: [Pattern]
     private let exceptions: [Pattern]
 
@@ -34,26 +47,39 @@ private struct Rule {
         exceptions = texts.filter { $0.hasPrefix("!") }.map { Pattern($0.dropFirst()) }
     }
 
-    func applies(to object: String, from old: IgnoredFields.Objects, to new: IgnoredFields.Objects) -> Bool {
+    /// Returns nil if the change of an object touches nothing that these patterns name.
+    func edit(of object: String, from old: IgnoredFields.Objects, to new: IgnoredFields.Objects) -> Edit? {
         let own = patterns.filter { $0.names(object) }
         let excepted = exceptions.filter { $0.names(object) }
-        guard !own.isEmpty, !excepted.contains(where: { $0.field == nil }) else { return false }
+        guard !own.isEmpty, !excepted.contains(where: { $0.field == nil }) else { return nil }
         let before = old[object]
-        let after = new[object]
+        let edit = HarmlessEdit(object: object, before: before ?? [:], after: new[object] ?? [:])
         if own.contains(where: { $0.field == nil }) {
             // A new version of a chart changes the labels of all its objects.
-            return before?.filter(Self.isNoMetadata) != after?.filter(Self.isNoMetadata)
+            guard before?.filter(Self.isNoMetadata) != new[object]?.filter(Self.isNoMetadata) else {
+                return nil
+            }
+            return edit.isOfHarmlessKind ? .harmless : .risky
         }
-        guard let after else { return false }
-        let fields = Set(after.keys).union((before ?? [:]).keys).filter { before?[$0] != after[$0] }
-        return fields.contains { field in
+        guard let after = new[object] else { return nil }
+        func isIgnored(_ field: String, by chosen: [Pattern]) -> Bool {
             let value = after[field] ?? before?[field] ?? ""
-            guard own.contains(where: { $0.names(field, with: value) }) else { return false }
-            if excepted.contains(where: { $0.names(field, with: value) }) { return false }
-            // Production already runs with this value, as when a new claim has the class of the others.
-            let repeatsKnownValue = before == nil && old.values.contains { $0[field] == value }
-            return !repeatsKnownValue
+            return chosen.contains { $0.names(field, with: value) }
+                && !excepted.contains { $0.names(field, with: value) }
         }
+        let changed = Set(after.keys).union(edit.before.keys).filter { field in
+            // Production already runs with this value, as when a new claim has the class of the others.
+            var repeatsKnownValue: Bool { before == nil && old.values.contains { $0[field] == after[field] } }
+            return before?[field] != after[field] && isIgnored(field, by: own) && !repeatsKnownValue
+        }
+        guard !changed.isEmpty else { return nil }
+        // A field that a pattern names in full, such as the class of an Ingress, decides who acts on the object.
+        let exact = own.filter { $0.field?.contains("*") == false }
+        let deciding = Set(after.keys).union(changed).filter { isIgnored($0, by: exact) }
+        let isHarmless = changed.allSatisfy {
+            !deciding.contains($0) && edit.spares($0, isOfAnotherController: !deciding.isEmpty)
+        }
+        return isHarmless ? .harmless : .risky
     }
 
     private static func isNoMetadata(path: String, value: String) -> Bool { !path.hasPrefix("metadata.") }

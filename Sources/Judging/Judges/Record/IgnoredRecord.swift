@@ -10,6 +10,8 @@ package struct IgnoredRecord: Codable, Sendable {
     private let rendered: Set<String>
     /// The rendered objects whose change the lab ignores.
     package let foreseen: [Verdict.ChangeReport.UnappliedFile]
+    /// Those whose change takes nothing away; nil in a record of version 1.8 or older.
+    private let foreseenAsHarmless: [Verdict.ChangeReport.UnappliedFile]?
 
     package init(
         _ fields: IgnoredFields, renderedBefore: IgnoredFields.Objects = [:],
@@ -18,15 +20,26 @@ package struct IgnoredRecord: Codable, Sendable {
         self.fields = fields
         rendered = Set((Array(renderedBefore.keys) + renderedAfter.keys).map(Self.withoutNamespace))
         foreseen = fields.changes(from: renderedBefore, to: renderedAfter)
+        foreseenAsHarmless = fields.harmlessChanges(from: renderedBefore, to: renderedAfter)
     }
 
-    /// All objects whose change the lab ignores.
-    ///
-    /// Only the surveys have those of a downloaded chart.
+    /// All objects whose change the lab ignores, although it could take something away.
     func changes(in survey: SurveyRecord?) -> [Verdict.ChangeReport.UnappliedFile] {
-        guard let survey, let after = survey.readings.first?.after else { return foreseen }
-        let surveyed = fields.changes(from: survey.before.kubernetesFields, to: after.kubernetesFields)
-        return foreseen + surveyed.filter { !rendered.contains(Self.withoutNamespace($0.path)) }
+        foreseen + notRendered(in: survey, foundBy: fields.changes)
+    }
+
+    func harmlessChanges(in survey: SurveyRecord?) -> [Verdict.ChangeReport.UnappliedFile] {
+        (foreseenAsHarmless ?? []) + notRendered(in: survey, foundBy: fields.harmlessChanges)
+    }
+
+    /// Only the surveys have the objects of a downloaded chart.
+    private func notRendered(
+        in survey: SurveyRecord?,
+        foundBy find: (IgnoredFields.Objects, IgnoredFields.Objects) -> [Verdict.ChangeReport.UnappliedFile]
+    ) -> [Verdict.ChangeReport.UnappliedFile] {
+        guard let survey, let after = survey.readings.first?.after else { return [] }
+        return find(survey.before.plainKubernetesFields, after.plainKubernetesFields)
+            .filter { !rendered.contains(Self.withoutNamespace($0.path)) }
     }
 
     private static func withoutNamespace(_ object: String) -> String {

@@ -108,6 +108,14 @@ package struct SurveyRecord: Codable, Sendable {
         return harmlessEffects.flatMap { ChangedApps($0, usersOfImages: usersOfImages) }
     }
 
+    /// Whether an applied change has deleted a claim with its data.
+    ///
+    /// No later check can alter that verdict.
+    package func hasLostClaim(by rules: RecoveryRules) -> Bool {
+        guard let after = readings.first?.after else { return false }
+        return rules.counted(of: compare(after, at: 0, by: rules)).hasLostClaim
+    }
+
     /// Whether the recovery changed the lab's set-up, which means its settings, accounts or roles.
     ///
     /// If so, the backup jobs and the answers of the services must be tested again. The result is false if the case has

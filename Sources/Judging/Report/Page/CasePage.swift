@@ -12,6 +12,14 @@ struct CasePage {
     let details: [String]
     let next: String?
     var notes: [String]
+    /// The notes that any change of this lab gets.
+    let notesOnLab: [String]
+    let hasNotesOnLab: Bool
+    let isChange: Bool
+    /// Whether these figures are shown.
+    ///
+    /// A change leaves out what was not measured.
+    let showsLoss: Bool, showsOutages: Bool
     let warnings: [String]
     let provider: String
     let failing: String?
@@ -20,8 +28,6 @@ struct CasePage {
     let fault: String
     /// Whether it is a drill, with a fault, a section and a recovery.
     let isDrill: Bool
-    /// Whether clients wrote during it.
-    let hasClients: Bool
     let base: String?
     let checks: [CheckRow]
     let hasChecks: Bool
@@ -94,13 +100,18 @@ struct CasePage {
         reason = diagnosis?.headline ?? verdict.reason
         details = diagnosis?.details ?? []
         next = diagnosis?.next
-        notes = (verdict.notes ?? []).filter { $0 != diagnosis?.next }
+        let notesOnLab = verdict.change?.notesOnLab ?? []
+        self.notesOnLab = notesOnLab
+        hasNotesOnLab = !notesOnLab.isEmpty
+        notes = (verdict.notes ?? []).filter { $0 != diagnosis?.next && !notesOnLab.contains($0) }
+        isChange = verdict.kind == .apply
+        showsLoss = verdict.hasClients && (!isChange || verdict.lostWrites != nil)
+        showsOutages = verdict.hasClients && (!isChange || !verdict.outages.isEmpty)
         failing = point?.words
         failingTarget = point?.step.map { "case-\(number)-step-\($0 + 1)" } ?? "case-\(number)"
         section = verdict.section.map { "\u{201C}\($0.title)\u{201D}, line \($0.line)" } ?? "not known"
         fault = Self.fault(one.fault)
         isDrill = verdict.kind == nil
-        hasClients = verdict.hasClients
         base = verdict.base.map { String($0.prefix(12)) }
         checks = (verdict.checks ?? []).map {
             CheckRow(check: $0.name, result: $0.holds ? "passed" : "failed", seen: $0.seen)
@@ -112,7 +123,7 @@ struct CasePage {
             let text = seconds.map { $0 == 0 ? "none" : $0.asTime } ?? "not back"
             return OutageCell(store: store, outage: text, kind: seconds == nil ? "bad" : "")
         }
-        outageShort = hasClients ? verdict.longestOutage ?? "not measured" : "-"
+        outageShort = verdict.hasClients ? verdict.longestOutage ?? "not measured" : "-"
         otherFigures = OtherFigure.all(of: verdict)
         recovery = verdict.recoverySeconds?.asTime ?? "not measured"
         budget = verdict.budgetSeconds?.asTime ?? "not known"
@@ -121,7 +132,7 @@ struct CasePage {
                 $0.asTime + (verdict.budgetSeconds.map { " of \($0.asTime)" } ?? "")
             }
             ?? (isDrill ? "not measured" : "-")
-        loss = hasClients ? Self.loss(verdict) : "-"
+        loss = verdict.hasClients ? Self.loss(verdict) : "-"
         lossDetail = Set(verdict.ledger.recoveryPointSeconds.keys).union(verdict.ledger.concededSeconds.keys)
             .sorted()
             .map { store in

@@ -41,6 +41,8 @@ struct ReportPage {
     let runs: [RunPage]
     let cases: [CasePage]
     let hasNoCase: Bool
+    /// Whether the report is about one change, which then comes first and needs no table of cases.
+    let isOneChange: Bool
     let trends: [TrendPage]
     let style: String
 
@@ -111,7 +113,9 @@ struct ReportPage {
             Verdict.Result.allCases.map { result in
                 Count(number: results.count { $0 == result }, result: result.rawValue)
             } + (notRun.isEmpty ? [] : [Count(number: notRun.count, result: "not run")])
-        (headline, headlineKind) = Self.headline(results, notRun: notRun.count)
+        let change = neverBegun.isEmpty && notRun.isEmpty ? found.map(\.verdict).onlyChange : nil
+        isOneChange = change != nil
+        (headline, headlineKind) = change.map(Self.headline) ?? Self.headline(results, notRun: notRun.count)
         summary = Self.summary(runs, verdicts)
         trends = TrendPage.all(history, drills: Set(verdicts.map { [$0.sandbox.profile, $0.drill] }))
     }
@@ -135,6 +139,11 @@ struct ReportPage {
         let parts = Set(runs.flatMap(\.standIns).map(\.component)).count
         guard parts > 0 else { return nil }
         return "The lab is not prod: \(parts == 1 ? "1 part is" : "\(parts) parts are") replaced or absent."
+    }
+
+    private static func headline(of change: Verdict) -> (String, String) {
+        let words = change.result == .unproven ? "is unproven" : change.result.rawValue
+        return ("The change \(words)", change.result.rawValue)
     }
 
     private static func headline(_ results: [Verdict.Result], notRun: Int) -> (String, String) {

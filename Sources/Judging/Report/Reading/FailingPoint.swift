@@ -20,6 +20,8 @@ extension FailingPoint {
         } else if let last = steps.last, let failed = Self.line(of: one.verdict) {
             let line = failed == last.line ? "" : ", in line \(failed)"
             self.init(words: "the step at line \(last.line)\(line)", step: steps.count - 1)
+        } else if one.verdict.kind == .apply, let diagnosis = Diagnosis(one.verdict) {
+            self.init(words: diagnosis.headline, step: nil)
         } else if let phase = Self.phase(of: one) {
             self.init(words: phase, step: nil)
         } else {

@@ -22,6 +22,14 @@ package struct ChangedApps: Codable, Sendable, Equatable {
             namespaces.insert(object.namespace)
             deployments.formUnion(affected)
         }
+        // A new label of its pods has replaced them, although that is no effect of its own.
+        for name in cluster.relabelledWorkloads {
+            guard let object = NamespacedObject(titled: name), cluster.isOfAnApp(object.namespace),
+                let affected = cluster.deployments(affectedBy: object)
+            else { return nil }
+            namespaces.insert(object.namespace)
+            deployments.formUnion(affected)
+        }
         // An image that several Applications or namespaces share is no part of one app.
         let users = usersOfImages.filter { !$0.hasPrefix("Application ") }.map(NamespacedObject.init(titled:))
         guard usersOfImages.count - users.count <= 1, Set(users.map { $0?.namespace }).count <= 1 else {
@@ -107,6 +115,16 @@ private struct Cluster {
         after = survey.kubernetesFields
         // A pod may belong to an operator, or to nothing.
         workloads = survey.items(.workload).map(\.name) + (survey.containers ?? []).map(\.workload)
+    }
+
+    /// The objects whose pods have got another label of a chart's version.
+    var relabelledWorkloads: [String] {
+        after.keys.filter { object in
+            after[object, default: [:]].contains { path, digest in
+                path.hasPrefix("spec.template.") && ChartVersions.isLabel(path)
+                    && before[object]?[path] != digest
+            }
+        }
     }
 
     /// False if the cluster itself may need the namespace: a webhook, an API or a ClusterRoleBinding names it.

@@ -41,6 +41,13 @@ package struct HarmlessEffects {
         return onTables + packageEffects + onOldItems + onPackageFiles + otherAdditions
     }
 
+    /// The new labels of a chart's version, as one effect.
+    ///
+    /// They change nothing that runs, so ``each`` lacks them.
+    package var chartVersions: [Effect] {
+        [ChartVersions.effect(from: first.items, to: laterByID)].compactMap(\.self)
+    }
+
     /// The labels of the systemd units that exited by themselves while the change was applied.
     package var endedUnits: [String] { kept.endedUnits.sorted() }
 
@@ -62,10 +69,15 @@ package struct HarmlessEffects {
 
     /// Prepares effects for the report.
     ///
-    /// Many equal effects on the files of one folder become one effect. Effects on files and folders come last.
+    /// Many equal effects on the files of one folder become one effect. New images come first, and files last.
     package static func listing(_ effects: [Effect]) -> [Effect] {
         let joined = Effect.joiningFiles(effects)
-        return joined.filter { !$0.item.kind.isInFolder } + joined.filter(\.item.kind.isInFolder)
+        func rank(_ effect: Effect) -> Int {
+            let beginsWithImage =
+                effect.item.kind == .definition && effect.detail.starts(with: /(\S+ ){1,2}→\s/)
+            return beginsWithImage ? 0 : effect.item.kind.isInFolder ? 2 : 1
+        }
+        return joined.sorted { rank($0) < rank($1) }
     }
 
     /// The labels of the columns that the change has made mandatory in existing tables.
@@ -157,9 +169,7 @@ package struct HarmlessEffects {
         guard old != new else { return nil }
         let edit = ItemEdit(old: old, new: new, kept: kept, churn: churn)
         let phrases = edit.phrases
-        guard !phrases.isEmpty else { return nil }
-        let more = phrases.count > 3 ? ", and \(phrases.count - 3) more" : ""
-        return Effect(.changed, old, phrases.prefix(3).joined(separator: ", ") + more)
+        return phrases.isEmpty ? nil : Effect(.changed, old, phrases.joined(separator: ", "))
     }
 
     /// Returns nil if the item is reported elsewhere, or if the survey may have failed to read it.

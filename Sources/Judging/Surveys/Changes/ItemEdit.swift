@@ -69,7 +69,7 @@ struct ItemEdit {
     private func isShown(part: String, hiding hidden: [String]) -> Bool {
         // The survey records some parts twice, for example as `column fax` and as `the definition of column fax`.
         let repeatsOtherPart = part.hasPrefix("the entries of ") || part.hasPrefix("the definition of ")
-        return !repeatsOtherPart && !hidden.contains(part)
+        return !repeatsOtherPart && !hidden.contains(part) && !ChartVersions.isLabel(part)
     }
 
     private func phrase(for change: ItemChange, hiding hidden: [String]) -> String? {
@@ -105,19 +105,15 @@ struct ItemEdit {
 
     /// Replaces a phrase such as `replicas changed` by `replicas changed from 2 to 3`.
     private func showingValues(in phrases: [String], ignoring ignored: Churn.Changes) -> [String] {
-        let changedValues = (new.plainValues ?? [:]).filter { name, value in
-            old.plainValues?[name] != value && !ignored.aspects.contains(.part(name))
-        }
-        let replacedPhrases = changedValues.keys.flatMap { ["\($0) changed", "\($0) added"] }
-        var result = phrases.filter { !replacedPhrases.contains($0) }
-        for (name, value) in changedValues.sorted(by: <) {
-            if let oldValue = old.plainValues?[name] {
-                result.append("\(name) changed from \(oldValue) to \(value)")
-            } else {
-                result.append("\(name) is now \(value)")
-            }
-        }
-        return result
+        let edits = (new.plainValues ?? [:]).compactMap { name, value -> ValueEdit? in
+            let isShown = !ignored.aspects.contains(.part(name)) && !ChartVersions.isLabel(name)
+            let oldValue = old.plainValues?[name]
+            return isShown && oldValue != value ? ValueEdit(name: name, old: oldValue, new: value) : nil
+        }.sorted()
+        let replacedPhrases = edits.flatMap { ["\($0.name) changed", "\($0.name) added"] }
+        return edits.filter(\.isOfFirstInterest).map(\.phrase)
+            + phrases.filter { !replacedPhrases.contains($0) }
+            + edits.filter { !$0.isOfFirstInterest }.map(\.phrase)
     }
 
     // MARK: Added data

@@ -44,7 +44,11 @@ package struct CronJobRun: Action, Component {
                 k get pods --selector="job-name=${job#*/}" --output='jsonpath={..restartCount}'; } |
                 grep -oE '[0-9]+' | sort -n | tail -n 1
         }
-        fail() { echo "its job has failed: $(k logs "$job" --all-containers --tail=1 2>&1 | tail -n 1)" >&2; exit 1; }
+        # A program that refuses an option prints its help after the error.
+        last_words() {
+            k logs "$job" --all-containers --tail=200 2>&1 | sed -E '/^([Uu]sage:|BusyBox v|Try .*--help)/,$d' | grep . | tail -n 1
+        }
+        fail() { echo "its job has failed: $(last_words || true)" >&2; exit 1; }
         # One try that fails is not the end. After two, Kubernetes would only repeat them for minutes.
         until ended=$(k get "$job" --output='jsonpath={.status.conditions[?(@.status=="True")].type}')
             [[ " $ended " =~ \ (Complete|Failed)\  ]]; do

@@ -170,7 +170,9 @@ package struct GitOps: Sendable {
             guard !findings.problems.isEmpty else { return findings }
             let hasEnded = grace == nil ? findings.isCertain && purpose != .save : findings.hasFailed
             guard .now < deadline, !hasEnded else {
-                throw Unhealthy([(findings.problems + findings.notes).joined(separator: "\n")])
+                var failure = Unhealthy([(findings.problems + findings.notes).joined(separator: "\n")])
+                failure.isCertain = findings.isCertain
+                throw failure
             }
             if findings.problems != said {
                 say("waiting for \(findings.problems.prefix(3).joined(separator: "; "))")

@@ -62,7 +62,9 @@ package struct DockerImages: Sendable {
         return all
     }
 
-    /// Docker cannot be asked which tags it will need. So these are `latest`, and all that a file of the lab spells out.
+    /// Docker cannot be asked which tags it will need.
+    ///
+    /// So these are `latest`, and all that a file of the lab spells out.
     private func names(of image: OwnImage) -> [String] {
         guard image.name.tag == nil else { return ["\(image.name)"] }
         let short = image.name.repository.split(separator: "/").last.map { "\($0):" } ?? ""

@@ -13,7 +13,9 @@ package struct ImageBuilder: Sendable {
     private let cache: Cache
     private let progress: BringUp
 
-    /// The space for archives that nobody uses. Each save in `watch` makes one, and the layers give it again quickly.
+    /// The space for archives that nobody uses.
+    ///
+    /// Each save in `watch` makes one, and the layers give it again quickly.
     private static let keptBytes: Int64 = 2 << 30
     private static let longestBuild = Duration.seconds(2 * 3600)
 

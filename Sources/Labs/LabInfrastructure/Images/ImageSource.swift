@@ -11,7 +11,9 @@ import StrictYAML
 package struct ImageSource: Sendable {
     package let entry: ProfileManifest.ImageEntry
     let manifest: ProfileManifest
-    /// The project's own folder, also if its files are a copy. Projects share no layers.
+    /// The project's own folder, also if its files are a copy.
+    ///
+    /// Projects share no layers.
     let project: String
     private let files: ProfileFiles
     /// What the context leaves out, so that an edit of the runbook builds no image.

@@ -116,6 +116,14 @@ struct ManifestSystem: SurveyedSystem {
         try await testbed.remadeFiles(in: trial)
     }
 
+    func perform(_ restart: PlainRestart) async throws {
+        for command in restart.commands {
+            _ = try await testbed.output(of: command.words, on: command.machine, timeout: .seconds(600))
+        }
+    }
+
+    func memoryPeaks() async throws -> [String: Double] { try await testbed.memoryPeaks() }
+
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey {
         try await testbed.survey(of: base ?? profile, withData: withData, after: earlier)
     }

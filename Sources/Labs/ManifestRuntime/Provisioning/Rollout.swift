@@ -37,6 +37,7 @@ package struct Rollout: Sendable {
     private let stages: [Stage]
     /// Whether the downloads are open already.
     private let hasDownloads: Bool
+    package let hasNewImages: Bool
 
     /// Finds the entry of `changes` for each file; a file without one reruns all of `provision`, if plays could read it.
     ///
@@ -51,6 +52,7 @@ package struct Rollout: Sendable {
     ) {
         self.profile = profile
         self.files = files
+        self.hasNewImages = hasNewImages
         hasDownloads = isWatched && profile.gitOps != nil
         let owned = Dictionary(grouping: files) { file in profile.changes.firstIndex { $0.entry.covers(file) }
         }

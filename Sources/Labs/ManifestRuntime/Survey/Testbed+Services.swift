@@ -34,6 +34,20 @@ extension Testbed {
         return try JSONDecoder().decode(Set<String>.self, from: Data(printed.utf8))
     }
 
+    /// The most memory that each container of a pod has needed, in bytes.
+    ///
+    /// Of replicas, the largest counts.
+    func memoryPeaks() async throws -> [String: Double] {
+        let peaks: [(key: String, value: Double)] = try await askEverywhere { machine in
+            guard machine != nil else { return [] }
+            let printed = try await output(
+                of: ["python3", "-IS", "-"], on: machine, input: Python.Components.peaks,
+                timeout: .seconds(30))
+            return try Array(JSONDecoder().decode([String: Double].self, from: Data(printed.utf8)))
+        }
+        return Dictionary(peaks.map { ($0.key, $0.value) }, uniquingKeysWith: max)
+    }
+
     /// The logs of failed units, of Docker's containers and of pods that are not ready or have died, and warning events.
     ///
     /// It takes half a minute at most.

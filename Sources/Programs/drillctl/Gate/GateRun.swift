@@ -96,7 +96,7 @@ struct GateRun {
         var rehearsal = try Rehearsal(in: usual, since: base, mayDiffer: mayDiffer)
         rehearsals.append(rehearsal)
         // Lower memory limits need VMs. `needsLimits` means that an earlier verdict found such a limit on a running unit.
-        if !rehearsal.change.filesWithLowerMemoryLimits.isEmpty || items[0].needsLimits {
+        if !rehearsal.change.filesThatNeedEnforcedLimits.isEmpty || items[0].needsLimits {
             rehearsal = try Rehearsal(
                 in: DrillEnvironment(profile: items[0].profile, provider: "qemu"), since: base,
                 mayDiffer: mayDiffer)

@@ -1,7 +1,9 @@
 import Boundary
 import Foundation
 
-/// A cache entry whose files go on changing, and belong to subordinate ids. It is listed and pruned like any other.
+/// A cache entry whose files go on changing, and belong to subordinate ids.
+///
+/// It is listed and pruned like any other.
 package struct GrowingEntry: Sendable {
     /// The name of its folder, which no manifest describes, and of the file with that folder's size.
     private static let folderName = "growing.tree"

@@ -18,8 +18,8 @@ charts-read-only-mount:
 charts-network-policy:
   {lab: charts, change: network-policy, result: unproven, says: ["NetworkPolicy shop/only-this-namespace"]}
 charts-node-selector: {lab: charts, change: node-selector, result: unproven, says: ["the labels and taints of nodes"]}
-# This one was recorded on a host without cgroup controllers. On other hosts, it passes.
-charts-ok-resources: {lab: charts, change: ok-resources, result: unproven, says: ["memory limit"]}
+charts-node-typo: {lab: charts, change: node-typo, result: unproven, says: ["the labels and taints of nodes"]}
+charts-unknown-kind: {lab: charts, change: unknown-kind, result: unproven, says: [monitoring.coreos.com/v1/PodMonitor]}
 charts-rolling-update:
   {lab: charts, change: rolling-update, result: passed, warns: ["only one node can have the claim links"]}
 
@@ -56,12 +56,17 @@ charts-hook-account:
   {lab: charts, change: hook-account, result: failed, says: ["Job migrate: FailedCreate", 'serviceaccount "migrate" not found']}
 charts-backup-key:
   {lab: charts, change: backup-key, result: failed, says: ["its job cannot start", "couldn't find key db-password"]}
+charts-no-such-option: {lab: charts, change: no-such-option, result: failed, says: ["-delete"]}
+charts-audience: {lab: charts, change: audience, result: failed, says: [audience]}
 charts-non-root: {lab: charts, change: non-root, result: failed, begins: ["go.acme.test/api/ answers 500"]}
 # This one is applied in the root repository, although its edit is in that of the app.
 charts-selector: {lab: charts, change: selector, from: fleet, result: failed, begins: ["spec.selector", "field is immutable"]}
 
 # These are harmless.
 charts-ok-moved-mount: {lab: charts, change: ok-moved-mount, result: passed}
+charts-ok-resources: {lab: charts, change: ok-resources, result: passed}
+charts-ok-tuning: {lab: charts, change: ok-tuning, result: passed}
+charts-ok-observed: {lab: charts, change: ok-observed, result: passed}
 charts-ok-label: {lab: charts, change: ok-label, result: passed}
 charts-ok-env: {lab: charts, change: ok-env, result: passed}
 charts-ok-config: {lab: charts, change: ok-config, result: passed}
