@@ -158,7 +158,7 @@ package struct SurveyComparison: Sendable {
     /// Whether a problem may go away after a wait, for example because a service is still starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
 
-    /// Whether a claim is gone with its data, which neither a wait nor a boot brings back.
+    /// Whether a claim is gone with its data.
     package var hasLostClaim: Bool {
         differences.contains { $0.item.kind == .claim && $0.changes.first == .gone }
     }

@@ -81,6 +81,13 @@ struct ReplayTests {
         for words in expected.warns ?? [] { #expect(warnings.contains(words)) }
     }
 
+    @Test func `a lost claim ends the checks only if it fails the change`() async throws {
+        var record = try await Self.record("charts-claim-name")
+        #expect(record.hasLostClaim)
+        record.change?.schema = .three
+        #expect(!record.hasLostClaim)
+    }
+
     /// A pass, and the most common ways not to pass.
     ///
     /// With GOLDEN=write, it first writes what is printed today.

@@ -30,7 +30,7 @@ package struct Survey: Phase {
         let compared: Compared
         do {
             compared = try await compare(
-                system, with: survey, by: rules, withData: record.surveysData, in: lab)
+                system, with: survey, by: rules, of: record, in: lab)
         } catch  where !canFailCase && !Task.isCancelled {
             return record.note(quoting: "The lab could not be surveyed: \(error).")
         }
@@ -46,15 +46,18 @@ package struct Survey: Phase {
     }
 
     private func compare(
-        _ system: any SurveyedSystem, with survey: SurveyRecord, by rules: RecoveryRules, withData: Bool,
+        _ system: any SurveyedSystem, with survey: SurveyRecord, by rules: RecoveryRules,
+        of record: CaseRecord,
         in lab: CaseContext
     ) async throws -> Compared {
         // Services may still be starting, but a difference that is only a warning is not worth a long wait.
         let timeToStart: Duration = .seconds(rules.schema.judgesBySurvey ? 120 : 5)
         let timeout = min(settling, timeToStart * lab.slowdown)
         var full: SurveyComparison?
+        // A recovery may still bring a claim back, but a change does not.
         let (after, forVerdict) = try await system.survey(
-            untilLike: survey.before, withData: withData, within: timeout
+            untilLike: survey.before, withData: record.surveysData, within: timeout,
+            endsAtLostClaim: record.change?.schema.judgesChangesBySurvey == true
         ) { current in
             let comparison = survey.compare(current, by: rules)
             full = comparison

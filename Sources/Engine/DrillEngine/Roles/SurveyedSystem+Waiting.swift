@@ -38,6 +38,7 @@ extension SurveyedSystem {
     ///   - compare: Compares a new survey with `before`.
     package func survey(
         untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,
+        endsAtLostClaim: Bool = false,
         by compare: (LabSurvey) -> SurveyComparison
     ) async throws -> (survey: LabSurvey, comparison: SurveyComparison) {
         let deadline = ContinuousClock.now + timeout
@@ -45,7 +46,8 @@ extension SurveyedSystem {
         while true {
             let latestSurvey = try await settledSurvey(withData: withData, after: before)
             let comparison = compare(latestSurvey)
-            let waitingMayHelp = comparison.mayPass && !comparison.hasLostClaim && .now < deadline
+            let isFinal = endsAtLostClaim && comparison.hasLostClaim
+            let waitingMayHelp = comparison.mayPass && !isFinal && .now < deadline
             let needsSecondSurvey = readsTwice && isFirstSurvey && !comparison.differences.isEmpty
             guard waitingMayHelp || needsSecondSurvey else { return (latestSurvey, comparison) }
             isFirstSurvey = false
