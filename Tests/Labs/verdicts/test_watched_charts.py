@@ -22,7 +22,9 @@ HARMFUL = {
     "hook-account": r'after [\d.]+ s: shop: Job migrate: FailedCreate: .*serviceaccount "migrate" not found',
     "claim-name": "data is gone: the claim links/links was deleted",
 }
-HARMLESS = [name for name in CHANGES if name.startswith("ok-") and name != "ok-second-app"]
+#: The harmless changes are made on top of each other. These add an app, or edit the same lines as others.
+APART = ("ok-second-app", "ok-tuning", "ok-observed")
+HARMLESS = [name for name in CHANGES if name.startswith("ok-") and name not in APART]
 
 pytestmark = pytest.mark.lab(minutes=5)
 
