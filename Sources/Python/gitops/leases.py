@@ -5,8 +5,9 @@ import json
 from dataclasses import asdict
 from pathlib import Path
 
+from . import outdated
 from .access import Access, log_out
-from .kube import NODE, Failure, Kube, Object, dig, mappings, path_of
+from .kube import NODE, Failure, Kube, Object, dig, mappings, path_of, secret
 from .project import Project, if_changed, recall, remembered, run
 from .status import Findings
 from .vso import controller, delivery, fields
@@ -53,7 +54,7 @@ def judge(kube: Kube, project: Project, applications: list[Object], findings: Fi
     if any(map(settings.covers, sources.usable)):
         delivered = ask_stand_in(findings, hurries=helps)
         if helps:
-            replace_outdated_pods(kube, delivered, findings)
+            replace_outdated_pods(kube, delivered, sources.usable, findings)
     return [source.access for source in sources.usable]
 
 
@@ -95,19 +96,17 @@ def ask_stand_in(findings: Findings, hurries: bool) -> dict[str, str]:
     return dict(report["delivered"])
 
 
-def replace_outdated_pods(kube: Kube, delivered: dict[str, str], findings: Findings) -> None:
+def replace_outdated_pods(kube: Kube, delivered: dict[str, str], sources: list[Source], findings: Findings) -> None:
     """A save shows what pods do at their next start, and a restored lab's pods have leases that nobody renews."""
     with remembered("delivered") as known:
         for place, version in sorted(delivered.items() - known.items()):
-            namespace, name = place.split("/")
-            for pod in kube.all("v1", "Pod", namespace):
-                owners = pod["metadata"].get("ownerReferences", [])
-                if uses(pod, name) and any(owner["kind"] != "Job" for owner in owners):
+            namespace = place.partition("/")[0]
+            if found := kube.find(secret(place, {})):
+                own = [one for one in sources if one.destination == place and one.spec.get("hmacSecretData", True)]
+                targets = [one for source in own for one in source.spec.get("rolloutRestartTargets", [])]
+                # The operator restarts nothing at its first delivery.
+                restarted = [one | {"namespace": namespace} for one in targets if place in known]
+                for pod in outdated.pods(kube.all("v1", "Pod", namespace), found, place not in known, restarted):
                     kube.delete(path_of(pod))
-            findings.waiting.append(f"the pods with the Secret {place} are starting again")
+            findings.waiting.append(f"the pods with the Secret {place} are starting")
             known[place] = version
-
-
-def uses(pod: Object, secret: str) -> bool:
-    references = [part.get(key) for part in mappings(pod["spec"]) for key in ("secretKeyRef", "secretRef", "secret")]
-    return any(secret in (dig(one, "name"), dig(one, "secretName")) for one in references)
