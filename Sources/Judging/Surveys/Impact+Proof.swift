@@ -45,9 +45,13 @@ extension Impact {
             return isStore && !item.isOutsideDataFolders && hasHit(item)
         }
         let hitIDs = Set(hitStores.map(\.id))
-        let hasData = before.items.contains { item in
-            Self.containsData(item) && hitIDs.contains(item.parentID ?? item.id)
+        let inHitStores = before.items.filter { hitIDs.contains($0.parentID ?? $0.id) }
+        // A server with its files in a volume has its records there too.
+        let hitServers = Set(inHitStores.filter { $0.kind.isInFolder }.compactMap(\.server))
+        let ofHitServers = before.items.filter {
+            !$0.kind.isInFolder && $0.server.map(hitServers.contains) == true
         }
+        let hasData = (inHitStores + ofHitServers).contains(where: Self.containsData)
         return hasData ? [] : hitStores.map(\.label)
     }
 

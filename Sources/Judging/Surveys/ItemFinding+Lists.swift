@@ -32,9 +32,10 @@ extension [SurveyComparison.ItemFinding] {
 
     /// The first few findings as sentences, followed by a note such as "the report has 4 more".
     package var facts: [String] {
-        let categoryCount = Set(map(\.category)).count
+        let causes = byCause
+        let categoryCount = Set(causes.map(\.category)).count
         var shown: [String] = []
-        for var finding in self {
+        for var finding in causes {
             finding.changes = [ItemChange](finding.changes.prefix(1))
             let isShort = shown.joined().count + finding.words.count <= 200
             let hasRoom = shown.count < categoryCount && isShort
@@ -42,7 +43,7 @@ extension [SurveyComparison.ItemFinding] {
             guard isAlwaysShown || hasRoom else { break }
             shown.append(finding.words)
         }
-        let hiddenCount = count - shown.count
+        let hiddenCount = causes.count - shown.count
         if hiddenCount > 0 { shown.append("the report has \(hiddenCount) more") }
         return shown
     }

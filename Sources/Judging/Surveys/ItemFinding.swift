@@ -52,12 +52,15 @@ extension SurveyComparison {
         var rewrite: RowComparison.Rewrite?
         /// Whether the item is a systemd unit that has exited by itself; waiting will not bring it back.
         var hasEnded = false
+        /// The other items that this finding stands for in a list, since their changes have the same cause.
+        var alike: [LabSurvey.Item] = []
 
         /// Whether the only change is that some rows of a table have other values.
         var isOnlyRewritten: Bool { rewrite?.missingRows == 0 && isOfRecords && !hasShrunk }
 
         /// The finding as a sentence, such as `db: table payments had 3000 rows, has 0`.
         package var words: String {
+            guard alike.isEmpty else { return wordsForAll }
             var listedChanges = changes.prefix(3).map { $0.words(for: item.kind) }
             if changes.count > 3 { listedChanges.append("more") }
             let clauses = [listedChanges.joined(separator: ", and "), doubt?.words ?? ""]

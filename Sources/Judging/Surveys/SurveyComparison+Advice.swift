@@ -1,3 +1,5 @@
+import Basics
+
 /// This extension tells the user what to do about each finding.
 ///
 /// An entry in a case's `mayDiffer` switches a comparison off, and too many entries make a drill that cannot fail. So the
@@ -12,8 +14,9 @@ extension SurveyComparison {
     package var advice: [String] {
         let losses = differences.filter { !$0.mayBeIntended }
         let dataLosses = losses.filter { !$0.isOfBrokenService }
-        let serviceLosses = losses.filter(\.isOfBrokenService)
+        let serviceLosses = losses.filter { $0.isOfBrokenService && !$0.isOwnedByLease }
         var notes = Self.note(on: dataLosses, "Fix the runbook or the backup. Data is lost or damaged in")
+        notes += Self.advice(onLeased: losses.filter(\.isOwnedByLease))
         notes += Self.note(on: serviceLosses, "Add a step to the runbook that makes this work as before:")
         notes += Self.advice(onChanged: differences.filter(\.mayBeIntended))
 
@@ -32,6 +35,16 @@ extension SurveyComparison {
         let names = findings.prefix(3).map { "`\($0.item.label)`" }.joined(separator: ", ")
         let more = findings.count > 3 ? " and \(findings.count - 3) more" : ""
         return ["\(opening) \(names)\(more)."]
+    }
+
+    private static func advice(onLeased findings: [ItemFinding]) -> [String] {
+        let owners = findings.compactMap { $0.item.facts["owner"] }.distinct
+        guard let owner = owners.first else { return [] }
+        let way =
+            owners.count == 1
+            ? "as the role \(owner), for example with `pg_restore --role=\(owner)`"
+            : "with the owners that it has"
+        return ["Load the dump \(way). The app's next login cannot use what an earlier lease owns."]
     }
 
     private static func advice(onChanged findings: [ItemFinding]) -> [String] {

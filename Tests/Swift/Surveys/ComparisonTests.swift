@@ -48,6 +48,34 @@ struct ComparisonTests {
             ])
     }
 
+    @Test func `losses with one cause are one line, and hide no other loss`() {
+        func survey(owned: Bool) -> LabSurvey {
+            var tables = ["a", "b", "c", "d"].map { table($0, []) } + [owned ? users([1, 1, 1]) : users()]
+            for index in tables.indices where owned {
+                tables[index].states = [.hasLastingOwner, "grants SELECT to club_role"]
+                tables[index].facts["owner"] = "club_role"
+            }
+            return LabSurvey(items: lab().items + tables)
+        }
+        let compared = SurveyComparison(from: survey(owned: true), to: survey(owned: false))
+        #expect(compared.differences.lines.count == 2)
+        #expect(compared.differences.lines[0].hasPrefix("db: table users had 1 row, has 0"))
+        #expect(
+            compared.differences.lines[1]
+                == "db: a leased login now owns 4 objects of database club, such as table a and table b")
+        #expect(compared.advice.last?.contains("`pg_restore --role=club_role`") == true)
+    }
+
+    @Test func `files with the same new mode are one line`() {
+        func survey(_ mode: String) -> LabSurvey {
+            LabSurvey(items: lab().items + ["a", "b", "c", "d"].map { file($0, mode: mode) })
+        }
+        #expect(
+            SurveyComparison(from: survey("0644"), to: survey("0600")).differences.facts == [
+                "db: each of 4 objects of folder /srv, such as file /srv/a and file /srv/b, had mode 0644, has 0600"
+            ])
+    }
+
     @Test func `equal rows count each, and values that swap rows are changed`() {
         #expect(words(lab(users([1, 1, 1], [1, 1, 1])), lab(users([1, 1, 1], [2, 2, 2]))).count == 1)
         #expect(words(lab(users([1, 1, 1], [2, 2, 2])), lab(users([1, 2, 1], [2, 1, 2]))).count == 1)

@@ -129,7 +129,7 @@ struct SurveyCheck {
     /// The `survey` part of the verdict, without the list of the items that the fault damaged.
     var summary: Verdict.Survey {
         var report = Verdict.Survey(
-            compared: counted.compared, differences: counted.differences.map(\.words),
+            compared: counted.compared, differences: counted.differences.lines,
             declared: counted.declared.map(\.words), changesByItself: counted.churning,
             onlyCounted: counted.onlyCounted, notRead: unread, seconds: survey.seconds)
         report.quietRuns = quietRuns.map { "\($0.id): \($0.plan.words)" }.distinct
