@@ -52,16 +52,18 @@ package final class WatchSession {
         queue = SaveQueue(grace: grace * environment.provider.slowdown, report: report)
         drills = RunbookDrills(settled: runbook, fixture: fixture, report: report)
         let began = ContinuousClock.now
-        sandbox = try await Self.open(fixture, purpose: purpose)
+        let saved = try await Self.openSaved(fixture, purpose: purpose, report: report)
+        sandbox = if let saved { saved } else { try await Self.open(fixture, purpose: purpose) }
         guard let gitOps = profile.gitOps else {
             report(WatchEvent(sandbox.id, .ready(profile: profile.name), since: began))
             await drills.wantSpare(for: profile)
             return
         }
         let skipped = gitOps.skipped.isEmpty ? "" : " except \(gitOps.skipped.joined(separator: ", "))"
+        let doing = saved == nil ? "; deploying" : ", from the saved lab; checking"
         report(
             WatchEvent(
-                sandbox.id, .note("up with profile \(profile.name); deploying all Applications\(skipped) …")))
+                sandbox.id, .note("up with profile \(profile.name)\(doing) all Applications\(skipped) …")))
         await queue.take(.init(files: [profile.manifestFile], time: began), to: lab)
     }
 
@@ -91,6 +93,28 @@ package final class WatchSession {
         let sandbox = try await GitOps.$isWatched.withValue(true) {
             try await fixture.builder.restore(fixture.checkpoint, purpose: purpose, use: .visit)
         }
+        return try await leavingWayIn(to: sandbox, of: fixture)
+    }
+
+    /// Restores the lab that `up` or `run` has deployed from the same files; nil if there is none, or if it is not healthy.
+    private static func openSaved(_ fixture: DrillFixture, purpose: String, report: (WatchEvent) -> Void)
+        async throws -> Sandbox?
+    {
+        guard let saved = try await fixture.builder.savedDeployment(on: fixture.checkpoint) else {
+            return nil
+        }
+        let sandbox: Sandbox
+        do {
+            sandbox = try await fixture.builder.restore(saved, purpose: purpose, use: .visit)
+        } catch is DrillError where !Task.isCancelled {
+            report(
+                WatchEvent(fixture.environment.profile.name, .note("the saved lab has not become healthy")))
+            return nil
+        }
+        return try await leavingWayIn(to: sandbox, of: fixture)
+    }
+
+    private static func leavingWayIn(to sandbox: Sandbox, of fixture: DrillFixture) async throws -> Sandbox {
         do {
             try WayIn.leave(to: fixture.environment.profile.system(in: sandbox))
         } catch {

@@ -26,4 +26,14 @@ extension CheckpointBuilder {
         }
         return try Checkpoint(entry, over: [base.entry], runtime: base.runtime)
     }
+
+    /// The checkpoint of the deployed lab if the cache has it; nothing is built.
+    package func savedDeployment(on base: Checkpoint) async throws -> Checkpoint? {
+        do {
+            let found = try await Cache.$onlyFinds.withValue(true) { try await deployed(on: base) }
+            return found.entry.path == base.entry.path ? nil : found
+        } catch is Cache.Missing {
+            return nil
+        }
+    }
 }
