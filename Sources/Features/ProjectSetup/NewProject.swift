@@ -116,9 +116,7 @@ package struct NewProject: Sendable {
         guard var completion = try DraftCompletion(of: name, in: tree.folder),
             runbook == nil || completion.hasBase
         else { return nil }
-        let whole = RepositoryContents.Project(
-            folder: "", playbooks: [], configuration: nil, requirements: [])
-        let pages = try completion.hasBase ? RepositoryContents(of: tree).runbooks(of: whole) : []
+        let pages = try completion.hasBase ? pagesAboutRecovery : []
         let (found, skipped) = try runbooks(named: runbook, among: pages)
         var result = try await completion.write(runbook: found.first, in: environment)
         result.notes += skipped

@@ -22,9 +22,21 @@ extension ParityManifest.Component {
             "that only one node writes to a volume",
         ])
 
+    package static let vaultsPod = builtIn(
+        "Vault's pod", prod: "the pod in which your runbook runs `vault`",
+        here: "`vault` on the operator's side", version: "1",
+        reason: "the base runs Vault beside its pods",
+        cannotShow: ["that the pod has this name", "that it starts, and finds its volume", "its token"])
+
+    package static let homeFiles = builtIn(
+        "the files in your home", prod: "the keys and passwords that your runbook reads there",
+        here: "the lab's own keys and passwords", version: "1",
+        reason: "no secret of production enters a sandbox",
+        cannotShow: ["that your files exist", "that they have the current keys"])
+
     /// The built-in component with this name, if there is one.
     package static func builtIn(named name: String) -> Self? {
-        [buckets, postgres, movingVolumes].first { $0.component == name }
+        [buckets, postgres, movingVolumes, vaultsPod, homeFiles].first { $0.component == name }
     }
 
     private static func builtIn(

@@ -9,6 +9,7 @@ save                   leaves on the machines what a later `deploy` needs to go 
 check                  the probe: fails unless all is healthy now, and changes nothing
 logs                   prints the last lines of the pods that are not ready
 explain SECONDS        reads the error of a section that began so long ago, and prints what may have caused it
+pending SECONDS        prints the state of the pods that a section which began so long ago may wait for
 breakable              prints each Application that can get a bad commit, with the path of its repository
 break NAME             pushes a bad commit for an Application, and has Argo CD deploy it
 broken NAME            prints where the cluster has that commit's mistake, if it has it
@@ -28,6 +29,7 @@ from . import (
     ingress,
     leases,
     node,
+    pending,
     releases,
     repeats,
     saved,
@@ -195,6 +197,8 @@ def main(command: str, *arguments: str) -> None:
         check(Kube(), Project(recall("project")))
     elif command == "explain":
         print(*causes.of_failure(Kube(), Project(recall("project")), sys.stdin.read(), float(arguments[0])), sep="\n")
+    elif command == "pending":
+        print(*pending.states(Kube(timeout=10), time.time() - float(arguments[0])), sep="\n")
     elif command == "breakable":
         for target in bad_commit.targets(Kube(), Project(recall("project"))):
             print(target.name, target.repository.remote.path)

@@ -30,7 +30,12 @@ struct DriverNotes: Sendable {
     /// Whether the block ended before its last line, and the shell went on.
     var isBroken = false
 
-    private static let names = [".failed", ".left", ".exit", ".syntax", ".broken"]
+    /// The first line of the last statement that began on the operator's side.
+    var runningLine: Int?
+    /// The line of the last pipeline there whose last command succeeded after another had failed.
+    var pipedLine: Int?
+
+    private static let names = [".failed", ".left", ".exit", ".syntax", ".broken", ".running", ".piped"]
 
     /// Reads the notes of the step that ended.
     init(in folder: String) {
@@ -50,6 +55,8 @@ struct DriverNotes: Sendable {
         }
         isSyntaxError = lines(".syntax") != nil
         isBroken = lines(".broken") != nil
+        runningLine = lines(".running")?.first.flatMap { Int($0) }
+        pipedLine = lines(".piped")?.first.flatMap { Int($0) }
     }
 
     /// The failure that ended the shell, as noted in the innermost subshell.

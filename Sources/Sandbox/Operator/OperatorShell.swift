@@ -87,11 +87,21 @@ import Synchronization
         defer { streams.setTurn(nil) }
         let role = turn == nil ? "agent" : "human"
         let expected = step.expectedExits.subtracting([0]).sorted().map(String.init).joined(separator: ",")
+        let earlier = Task { [streams] in
+            try await Task.sleep(for: deadline * StepProgress.lastPart)
+            return [streams.stderr, streams.stdout, streams.terminal].map(\.text)
+        }
+        defer { earlier.cancel() }
         let end = await end(of: "\(role) 0,\(expected) \(step.file)\n", within: deadline, onAnswer: onAnswer)
-        return ShellStepResult(
+        var result = ShellStepResult(
             end: end, notes: DriverNotes(in: folder), stdout: streams.stdout.take(),
             stderr: streams.stderr.take(), terminal: streams.terminal.take(),
             seconds: (clock.now - start) / .seconds(1))
+        if case .deadline = end, let earlier = try? await earlier.value {
+            result.progress = StepProgress(
+                from: earlier, to: [result.stderr, result.stdout, result.terminal].map(\.text))
+        }
+        return result
     }
 
     /// Whether the shell has ended and can be given no further step.

@@ -21,6 +21,13 @@ struct ShellStep: Sendable {
         return String(repeating: "\n", count: firstLine - 2) + prelude + "\n" + script
     }
 
+    /// The text of a Markdown line, without its indentation; nil for a line outside the script.
+    func text(ofLine line: Int) -> Substring? {
+        let lines = script.split(separator: "\n", omittingEmptySubsequences: false)
+        return lines.indices.contains(line - firstLine)
+            ? lines[line - firstLine].drop(while: \.isWhitespace) : nil
+    }
+
     /// The Markdown line of the first command that is one of these words, for failures that bash reports without a
     /// line.
     func line(beginningWith words: Set<Substring>) -> Int? {
@@ -51,4 +58,6 @@ struct ShellStepResult: Sendable {
     /// What the terminal showed, for a step played by the human.
     var terminal: KeptOutput
     var seconds: Double
+    /// Nil unless the deadline has passed.
+    var progress: StepProgress?
 }

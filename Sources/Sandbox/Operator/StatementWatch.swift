@@ -6,18 +6,23 @@ import Runbooks
 /// came from a test, as in `[ -e x ] && y`. The script itself is not changed.
 enum StatementWatch {
     /// The DEBUG trap; it prints nothing under `set -x`, and its last argument keeps `$_` as it was.
-    private static let trap = #"{ __drill_next "$?" "$LINENO" "$_"; } 3>&2 2>/dev/null || :"#
+    private static let trap =
+        #"{ __drill_next "$?" "$LINENO" "${PIPESTATUS[*]}" "$_"; } 3>&2 2>/dev/null || :"#
 
     /// The trap's bash functions; `__drill_asked STATUS` tells whether the last command was only a test that said "no".
     ///
     /// A subshell's status is left to the ERR trap, since the DEBUG trap would see that of the statement before. `set -x` is
-    /// turned off before the driver's last line, which is not part of the runbook.
+    /// turned off before the driver's last line, which is not part of the runbook. Only the operator's side has the
+    /// driver, which takes notes.
     private static let functions = #"""
         __drill_asked() { case "$1 $__drill_last" in
         "1 [ "* | "1 [[ "* | "1 (("* | "1 test "* | "1 "*" test -"* | "1 grep "* | "1 pgrep "* | "1 command -v "* |
         [134]" "*systemctl*" is-"*) ;; *) return 1 ;; esac; };
         __drill_next() { (( ${#BASH_SOURCE[@]} == __drill_depth + 1 && BASH_SUBSHELL == __drill_level )) || return 0;
-        local next=${__drill_statements[$2]-0}; if (( next != __drill_at )); then
+        local next=${__drill_statements[$2]-0};
+        if [[ ${__drill_folder-} ]]; then (( __drill_at == 0 || $1 == 0 )) || __drill_piped "$__drill_line" "$3";
+        (( next == 0 || next == __drill_at )) || __drill_begins "$next"; fi;
+        if (( next != __drill_at )); then
         if [[ $__drill_at != 0 && -z $__drill_noted && " $__drill_fine " != *" $1 "* && $BASH_COMMAND != "( "* ]] &&
         ! __drill_asked "$1"; then printf '\#(StatusNote.format)' "$__drill_name" "$__drill_line" "$1" >&3;
         fi; __drill_at=$next __drill_noted=; fi;

@@ -77,7 +77,13 @@ struct StepFailure: Sendable, Equatable {
             if let asked = turn?.unanswered {
                 return at(nil, "\(waited): it asked `\(asked)`, for which human.yml has no answer; add one")
             }
-            return at(nil, waited).adding(lastWords ?? "it had printed nothing")
+            let line = result.notes.runningLine
+            let failure = at(line, waited).adding(
+                line.flatMap(step.text).map { "it was waiting in `\($0)`" })
+            guard case .repeating(let words) = result.progress else {
+                return failure.adding(lastWords ?? "it had printed nothing")
+            }
+            return failure.adding("it kept printing `\(words)`")
         case .cancelled:
             return at(nil, "the run was stopped during this step")
         }
@@ -128,10 +134,6 @@ struct StepFailure: Sendable, Equatable {
 
     /// Whether a line of the runbook is one of bash's tests, `[` or `[[`, which print nothing when they fail.
     private static func isTest(_ line: Int?, of step: ShellStep) -> Bool {
-        let lines = step.script.split(separator: "\n", omittingEmptySubsequences: false)
-        guard let index = line.map({ $0 - step.firstLine }), lines.indices.contains(index) else {
-            return false
-        }
-        return lines[index].drop(while: \.isWhitespace).hasPrefix("[")
+        line.flatMap(step.text)?.hasPrefix("[") == true
     }
 }

@@ -34,6 +34,12 @@ public import Runbooks
     package var succeeded = false
     /// Whether the step was killed at its deadline.
     package var hasExpired = false
+    /// Whether it was still printing new lines then.
+    package var wasAdvancing = false
+    /// Nil unless only the strict shell has made the step fail.
+    package var strictness: Strictness?
+    /// The last error that the step has printed, without the notes on exit statuses.
+    package var lastError: String?
 }
 
 extension StepRecord {
@@ -70,5 +76,6 @@ extension StepRecord {
             failedLine: failure?.line, reason: (failure?.reason).map(shown))
         facts = failure?.facts.map(shown)
         if case .deadline = result.end { hasExpired = true }
+        wasAdvancing = result.progress == .advancing
     }
 }

@@ -167,10 +167,15 @@ struct StepRunner {
                 facts: ["on \(host): \(local.facts[0])"] + local.facts.dropFirst())
         }
         var record = StepRecord(step, script: transcript(of: step), result, turn: turn, failure: failure)
+        let said = StepFailure.said(result, turn)
+        record.lastError = turn == nil ? LastWords.of(said).map(values.redacted) : nil
         if let block = step.block {
+            if let failure, task.isStrict {
+                record.strictness = Strictness(of: block, result, said: said, failedAt: failure.line)
+            }
             // The notes use the line of the psql command, so change `failedLine` to the SQL statement's only afterwards.
             record.account(for: step, block: block, notes: notes)
-            if failure != nil, let line = PsqlError(in: StepFailure.said(result, turn))?.line(in: block) {
+            if failure != nil, let line = PsqlError(in: said)?.line(in: block) {
                 record.failedLine = line
             }
         }

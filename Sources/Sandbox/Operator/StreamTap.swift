@@ -54,6 +54,9 @@ final class StreamTap: Sendable {
         }
     }
 
+    /// What the running step has printed so far.
+    var text: String { state.withLock(\.kept).text }
+
     /// The finished step's output, or everything that came if the stream ended without a mark.
     func take() -> KeptOutput {
         state.withLock { state in

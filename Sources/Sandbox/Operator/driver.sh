@@ -29,8 +29,17 @@ exec 15</dev/null 16<> <(:) 17<&0 18>&1 19>&2 20<&9 9<&- </dev/null >/dev/null 2
 __drill_folder=${BASH_SOURCE%/*}
 __drill_file= __drill_expected= __drill_lenient= __drill_left=() __drill_debug=:
 
+# Notes the line $1 if only pipefail has failed its pipeline, whose statuses are $2.
+__drill_piped() {
+    [[ ! -o pipefail || $2 != *[1-9]*" 0" ]] || printf '%s\n' "$1" >|"$__drill_folder/.piped"
+}
+
+# Notes the line of the statement that begins, so that a timeout can name it.
+__drill_begins() { printf '%s\n' "$1" >|"$__drill_folder/.running"; }
+
 # Notes an unexpected failure as "status line depth"; line 0 stands for "not in this block".
 __drill_failed() {
+    __drill_piped "$2" "$3"
     [[ -n $__drill_lenient || $- == *e* ]] || return 0
     if [[ " $__drill_expected " == *" $1 "* ]]; then
         set +e
@@ -122,7 +131,7 @@ __drill_alone=
 if [[ $$ == 1 || $PPID == 1 && $(</proc/1/comm) == bwrap ]]; then __drill_alone=yes; fi
 set -uET -o pipefail
 shopt -s expand_aliases
-trap '__drill_failed $? $LINENO' ERR
+trap '__drill_failed $? $LINENO "${PIPESTATUS[*]}"' ERR
 trap '__drill_ended $? 0' EXIT
 __drill_mark 0
 while IFS=' ' read -r -u 17 __drill_role __drill_expected __drill_file; do
@@ -141,7 +150,7 @@ while IFS=' ' read -r -u 17 __drill_role __drill_expected __drill_file; do
         source "$__drill_file" <&"$__drill_in" >&"$__drill_out" 2>&"$__drill_err" \
             15<&- 16<&- 17<&- 18>&- 19>&- 20<&-
     done
-    { set +ex; trap - DEBUG; trap '__drill_failed $? $LINENO' ERR; } 2>/dev/null
+    { set +ex; trap - DEBUG; trap '__drill_failed $? $LINENO "${PIPESTATUS[*]}"' ERR; } 2>/dev/null
     set -uET -o pipefail
     __drill_lenient= __drill_last= __drill_debug=:
     [[ -n $__drill_whole ]] || : >"$__drill_folder/.broken"

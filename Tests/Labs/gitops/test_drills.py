@@ -6,7 +6,6 @@ import pytest
 from gitops_project import COMMIT, DRILLCTL, MANIFEST, make_project
 
 DRILL = """
-runbook: {path: RECOVERY.md}
 drills:
   NoticeGone:
     cases:
@@ -15,8 +14,7 @@ drills:
         confirm: {use: kubernetes.absent, namespace: tools, objects: configmap/notice}
 settle: 45s
 """
-RUNBOOK = """# Recovery
-
+SECTION = """
 ## The notice is gone
 
 ```sh
@@ -35,7 +33,7 @@ def drilled(new_folder, world):
         patch.setenv("XDG_CONFIG_HOME", str(folder))
         project = make_project(folder, world)
         project.write(MANIFEST, (project.top / MANIFEST).read_text() + DRILL)
-        project.write("RECOVERY.md", RUNBOOK)
+        project.write("RECOVERY.md", (project.top / "RECOVERY.md").read_text() + SECTION)
         project.edit("RECOVERY_MAP.md", "|---|\n", f"|---|\n{ROW} - | - | - | - |\n")
         project.run("bash", "-ec", COMMIT)
         yield project

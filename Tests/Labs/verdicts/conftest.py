@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from charts_project import charts_project
+from invoices_project import invoices_project
 from releases_project import releases_project
 from user_project import Project
 
@@ -26,6 +27,12 @@ def charts():
 @pytest.fixture
 def releases():
     with releases_project() as project:
+        yield project
+
+
+@pytest.fixture(scope="module")
+def invoices():
+    with invoices_project() as project:
         yield project
 
 

@@ -17,7 +17,9 @@ import Testing
         #expect(
             outcome.message
                 == "CLUSTER_RECOVERY.md:8: did not end within 5 s and was killed; "
+                + "it was waiting in `echo working; echo 'still at it' >&2; sleep 1000 & sleep 1001`; "
                 + "its last output: `still at it`")
+        #expect(outcome.steps.first?.wasAdvancing == false)
     }
 
     @Test func floodIsDrainedAndCounted() async throws {

@@ -35,6 +35,7 @@ struct SectionPlayer: Sendable {
             in: system.sandbox.namespace, root: system.operatorRoot(isDrilled: true),
             folder: "\(system.sandbox.folder)/steps")
         let human = try simulatedHuman()
+        let began = journal.elapsed
         // The callbacks below cannot end the case. So they store their errors for later.
         let firstJournalError = Mutex<(any Error)?>(nil)
         let manualStepObjection = Mutex<Objection?>(nil)
@@ -59,7 +60,8 @@ struct SectionPlayer: Sendable {
         if let error = firstJournalError.withLock({ $0 }) {
             throw DrillEnding.unproven("a step could not be written to the journal: \(error)")
         }
-        return (outcome, manualStepObjection.withLock(\.self) ?? ending(of: outcome))
+        if let objection = manualStepObjection.withLock(\.self) { return (outcome, objection) }
+        return (outcome, await ending(of: outcome, in: section, began: began))
     }
 
     private func perform(_ step: ManualAction) async throws -> ManualActionReport {
@@ -144,14 +146,20 @@ struct SectionPlayer: Sendable {
     }
 
     /// Returns why the section stopped early; nil if it was followed to its end.
-    private func ending(of outcome: SectionOutcome) -> Objection? {
+    private func ending(of outcome: SectionOutcome, in section: Section, began: Duration) async -> Objection?
+    {
         guard var explanation = outcome.explanation else { return nil }
         let now = journal.elapsed.seconds
-        if hasHitStepTimeout(outcome) {
-            explanation.next = "If the step needs more time, set the drill's `stepTimeout`."
-        }
-        let expiredWait = outcome.secondsOfExpiredStep.map { seconds in
+        var expiredWait = outcome.secondsOfExpiredStep.map { seconds in
             Objection.Wait(from: now - seconds, to: now)
+        }
+        if case .failed = outcome.end, let step = outcome.steps.last, let system = system.surveyed {
+            let cause = await StoppedStep(
+                step: step, section: section, system: system, hasWaited: expiredWait != nil,
+                secondsSinceSectionBegan: now - began.seconds
+            ).cause()
+            explanation = explanation + cause.explanation
+            if cause.isCertain { expiredWait = nil }
         }
         return switch outcome.end {
         case .followed: nil
@@ -162,10 +170,6 @@ struct SectionPlayer: Sendable {
         case .unplayed: .unproven(.section, explanation)
         case .interrupted(let line): .unproven(.cutOff, "\(Verdict.wasCutOff) at \(outcome.file):\(line)")
         }
-    }
-
-    private func hasHitStepTimeout(_ outcome: SectionOutcome) -> Bool {
-        outcome.steps.last?.hasExpired == true && system.surveyed != nil
     }
 }
 

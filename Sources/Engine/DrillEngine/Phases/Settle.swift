@@ -140,8 +140,10 @@ struct Settle: Phase {
     /// - Returns: What the checks have observed, and the moment at which the lab's probes succeeded.
     private func awaitHealth(of lab: CaseContext) async throws -> (seen: [String: String], at: Double) {
         // Fail at once if a probe needs a machine that is off. In a recovery by hand, the person may still switch it on.
-        if !plan.isByHand, let words = try await lab.system.surveyed?.probeWithoutMachine() {
-            throw Objection.failed(cause, "\(complaint): \(words)", withoutOutput: "\(complaint): \(words)")
+        if !plan.isByHand, let (probe, machine) = try await lab.system.surveyed?.probeWithoutMachine() {
+            let words = Explanation(
+                ["\(complaint): \(probe): \(machine) is still off"], next: StoppedStep.switchingOn)
+            throw Objection.failed(cause, words, withoutOutput: words)
         }
         let began = lab.now
         do {

@@ -82,8 +82,8 @@ struct QuietSandbox {
     private func repeatRequests() async throws -> Bool {
         var failures = 0
         for request in source.requests {
-            let failure = try await lab.follow(request, stepDeadline: .seconds(20) * slowdown)
-            if failure != nil { failures += 1 }
+            let problems = try await lab.follow(request, stepDeadline: .seconds(20) * slowdown)
+            if problems.failure != nil { failures += 1 }
         }
         return failures == 0
     }

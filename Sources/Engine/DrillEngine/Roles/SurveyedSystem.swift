@@ -25,8 +25,10 @@ package protocol SurveyedSystem: SystemUnderTest {
     func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service]
     /// Returns the services that broke in the last `seconds`, with their output.
     func brokenServices(since seconds: Double) async -> [BrokenService]
-    /// Describes a probe that cannot succeed because the machine that it needs is off; nil if there is no such probe.
-    func probeWithoutMachine() async throws -> String?
+    /// A probe that cannot succeed because the machine that it needs is off; nil if there is no such probe.
+    func probeWithoutMachine() async throws -> (probe: String, machine: String)?
+    /// Describes the pods that a section may have waited for; `seconds` is the time since the section began.
+    func pendingPods(since seconds: Double) async -> [String]
     /// Returns sentences that say why a section may have failed; `seconds` is the time since the section began.
     func likelyCauses(of failure: String, since seconds: Double) async -> [String]
     /// Explains a step's failure if the cause is something that only production has; otherwise nil.
@@ -80,7 +82,8 @@ extension SystemUnderTest {
 extension SurveyedSystem {
     package func brokenServices(since seconds: Double) async -> [BrokenService] { [] }
     package func lack(shownBy step: StepRecord) async -> Explanation? { nil }
-    package func probeWithoutMachine() async throws -> String? { nil }
+    package func probeWithoutMachine() async throws -> (probe: String, machine: String)? { nil }
+    package func pendingPods(since seconds: Double) async -> [String] { [] }
     package func likelyCauses(of failure: String, since seconds: Double) async -> [String] { [] }
     package func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> { [] }
     package func perform(_ restart: PlainRestart) async throws {

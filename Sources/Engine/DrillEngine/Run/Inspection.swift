@@ -76,6 +76,7 @@ struct Inspection: Sendable {
         var key = CacheKey()
         try key.add("checkpoint", file: checkpoint.entry.manifest)
         try key.add("declared", file: "\(profile.folder)/parity.yml")
+        key.add("stand-ins", string: "\(profile.abilities.standIns.map(\.component))")
         try profile.abilities.addSurveyInputs(&key, nil)
         key.add("engine", string: PackageVersion.number)
         // The host's kernel is part of the key, because containers run on it.

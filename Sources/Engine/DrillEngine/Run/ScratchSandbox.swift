@@ -1,5 +1,6 @@
 import Evidence
 import Foundation
+import Judges
 import Machines
 import Operator
 package import Runbooks
@@ -45,18 +46,33 @@ package struct ScratchSandbox: Sendable {
         try await system.settledSurvey(after: earlier)
     }
 
-    /// Runs a section, and returns the reason why it stopped early; nil if it ran to its end.
-    package func follow(_ section: Section, stepDeadline: Duration) async throws -> String? {
+    /// What has gone wrong in a section; both are nil if nothing has.
+    package struct Problems: Sendable {
+        /// Why it has stopped early.
+        package var failure: String?
+        /// The first command that has failed with an error, and after which `shell: as typed` has gone on.
+        package var ignoredError: String?
+    }
+
+    package func follow(_ section: Section, stepDeadline: Duration) async throws -> Problems {
         let player = SectionPlayer(
             system: system, journal: journal, secrets: secrets,
             learnSecrets: { try? journal.learn(profile.secrets(in: system.sandbox.safe)) },
             human: try profile.manualSteps(), title: section.title, stepDeadline: stepDeadline, say: { _ in })
         let sectionStart = journal.elapsed
-        let (outcome, _) = try await player.follow(section)
+        let (outcome, ending) = try await player.follow(section)
         try Task.checkCancellation()
-        guard let failure = outcome.message else { return nil }
-        return redact(
-            await addingCauses(to: failure, lastStep: outcome.steps.last, sectionStart: sectionStart))
+        guard let failure = ending?.explanation.lines.joined(separator: "; ") else {
+            let errors = outcome.steps.compactMap { step -> String? in
+                guard let failed = step.failedCommands.first, let error = step.lastError else { return nil }
+                return
+                    "\(outcome.file):\(failed.line): exit status \(failed.status); its last output: `\(error)`"
+            }
+            return Problems(ignoredError: section.context.shell == .asTyped ? errors.first.map(redact) : nil)
+        }
+        return Problems(
+            failure: redact(
+                await addingCauses(to: failure, lastStep: outcome.steps.last, sectionStart: sectionStart)))
     }
 
     private func addingCauses(to failure: String, lastStep: StepRecord?, sectionStart: Duration) async

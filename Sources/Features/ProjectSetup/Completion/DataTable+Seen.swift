@@ -14,6 +14,13 @@ extension DataTable {
     /// Nothing depends on the table, so a failure gives an empty table with a remark instead of an error.
     package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable?
     {
+        try await seen(in: environment, verdicts: verdicts) { _ in }
+    }
+
+    /// Does the same, and gives `found` what the jobs were seen to save.
+    static func seen(in environment: DrillEnvironment, verdicts: [Verdict], found: (DataCoverage) -> Void)
+        async throws -> DataTable?
+    {
         guard let profile = environment.profile as? ManifestProfile else { return nil }
         var coverage: DataCoverage?
         do {
@@ -40,6 +47,7 @@ extension DataTable {
                     "The lab's data is not known, since no scratch sandbox could be read. Try `drillctl up`."
                 ])
         }
+        coverage.map(found)
         return coverage?.table(of: profile, verdicts: verdicts)
     }
 }

@@ -109,7 +109,8 @@ struct DraftCompletion {
             try save()
         }
         result.notes += trials.notes
-        result.data = try await table(from: trials.coverage, in: environment())
+        let data = try await table(from: trials.coverage, in: environment())
+        result.data = data
         if result.written.isEmpty { result.notes.append("nothing was added") }
         return result
     }
@@ -138,7 +139,7 @@ struct DraftCompletion {
     }
 
     /// Builds the data table; a verdict counts only if its drill and its runbook section have not changed since.
-    private func table(from coverage: DataCoverage?, in environment: DrillEnvironment) async throws
+    private mutating func table(from coverage: DataCoverage?, in environment: DrillEnvironment) async throws
         -> DataTable?
     {
         let store = environment.evidence
@@ -156,7 +157,12 @@ struct DraftCompletion {
                 )
             }
         }
-        guard let coverage else { return try await DataTable.seen(in: environment, verdicts: verdicts) }
+        guard let coverage else {
+            return try await DataTable.seen(in: environment, verdicts: verdicts) {
+                result.notes += $0.warningsOnBackupsBesideData
+            }
+        }
+        result.notes += coverage.warningsOnBackupsBesideData
         return coverage.table(of: profile, verdicts: verdicts)
     }
 
@@ -209,15 +215,34 @@ struct DraftCompletion {
         draft.addDisasters(
             worker: lab.machines.dropFirst().last, usesVault: profile.gitOps?.usesVault == true)
         if let found, !hasRunbook {
-            try edit.add(["path: \(YAMLText.quoted(found.path))", "reading: wide"], under: "runbook")
+            try edit.add(GitOpsDraft.settings(ofRunbook: found.path), under: "runbook")
             result.choices.append("runbook: \(found.path)")
         }
+        try await addValues(for: procedures.flatMap(\.sections))
         let sections = draft.sections.filter { !profile.manifest.runbook.namesSections(of: $0.key) }
         if !sections.isEmpty { try edit.add(sections.values.sorted(), under: "sections", in: "runbook") }
         if isFirst { result.notes += draft.notes }
         var contents = tried.contents
         contents.firstDrills = draft.drills
         return contents
+    }
+
+    /// Maps what only the owner's computer and his cluster have to the lab's counterparts.
+    private mutating func addValues(for sections: [Section]) async throws {
+        var seen: Set<String> = []
+        let values = sections.flatMap(OwnersLines.values).filter { seen.insert($0.written).inserted }
+        var lines: [String] = []
+        for value in values where try await !lab.succeeds(LabCommand(value.test)) {
+            if let here = value.here {
+                lines.append("\(YAMLText.quoted(value.written)): \(YAMLText.quoted(here))")
+                result.choices.append("stand-in: `\(value.written)` is `\(here)`")
+            } else {
+                result.notes.append(
+                    "the lab lacks the file of `\(value.written)` in line \(value.line); next: map that under `runbook.values`"
+                )
+            }
+        }
+        if !lines.isEmpty { try edit.add(lines, under: "values", in: "runbook") }
     }
 
     /// Adds drills without trying their sections, and skips a drill whose section `validate` would refuse.

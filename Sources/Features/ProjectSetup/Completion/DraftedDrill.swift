@@ -39,11 +39,13 @@ struct DraftedDrill: Sendable {
     }
 
     /// The entry of `runbook.steps` that makes a person act on the machines (such as `replace`) before a block runs.
-    static func manualStep(_ action: String, before block: Block, in section: Section) -> String {
+    static func manualStep(_ action: String, minutes: Int = 5, before block: Block, in section: Section)
+        -> String
+    {
         let line = block.script.split(separator: "\n").first.map(String.init) ?? ""
         let written = block.written?.split(separator: "\n").first.map(String.init) ?? line
         return
-            "- {block: \(YAMLText.quoted(written)), under: \(YAMLText.quoted(section.title)), nth: 1, manual: {minutes: 5, does: \(action)}}"
+            "- {block: \(YAMLText.quoted(written)), under: \(YAMLText.quoted(section.title)), nth: 1, manual: {minutes: \(minutes), does: \(action)}}"
     }
 
     /// The same drill, but these stores may lose the writes made since the backup.

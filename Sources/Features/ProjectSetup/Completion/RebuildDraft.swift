@@ -27,6 +27,9 @@ struct RebuildDraft {
         jobs.data.parts.filter { $0.files.contains { $0.machine == machine } }
     }
 
+    /// Whether the backup that the section reads would be destroyed with the machine.
+    var holdsBackup: Bool { seen.readBackups.contains { $0.machine == machine } }
+
     var restoresSeveralServices: Bool {
         Set(parts.filter(seen.targets.touches).map { $0.files.flatMap(\.services).min() ?? $0.label }).count
             > 1
@@ -56,11 +59,5 @@ struct RebuildDraft {
             ]
         }
         return drill
-    }
-}
-
-extension Section {
-    var runsPlays: Bool {
-        steps.flatMap(\.blocks).contains { $0.script.contains(/(?m)ansible-playbook|^make\s/) }
     }
 }

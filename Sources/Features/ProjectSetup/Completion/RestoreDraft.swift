@@ -15,7 +15,8 @@ struct RestoreDraft {
     private var claims: [String] {
         let own =
             loss.claims + loss.stores.filter { [.folder, .sqlite].contains($0.store.kind) }.flatMap(\.claims)
-        return own.isEmpty ? [] : (own + loss.stores.flatMap(\.claims)).distinct
+        let all = own.allSatisfy(loss.claimsWithBackup.contains) ? [] : own + loss.stores.flatMap(\.claims)
+        return all.distinct.filter { !loss.claimsWithBackup.contains($0) }
     }
 
     private func losesItsFiles(_ data: FoundData) -> Bool {
@@ -29,10 +30,15 @@ struct RestoreDraft {
         contents.data.filter { losesItsFiles($0) || loss.stores.map(\.name).contains($0.name) }
     }
 
-    private var emptied: [FoundData] { loss.stores.filter { !losesItsFiles($0) } }
+    private var emptied: [FoundData] {
+        loss.stores.filter { !losesItsFiles($0) && !loss.storesWithBackup.map(\.name).contains($0.name) }
+    }
 
     /// What the fault destroys, in words.
-    var subjects: [String] { loss.paths.inWords + claims.map { "the claim \($0)" } + emptied.map(\.label) }
+    var subjects: [String] {
+        loss.paths.inWords + claims.map { "the claim \($0)" }
+            + emptied.map { $0.isInServer ? "the database \($0.label)" : $0.label }
+    }
 
     /// The commands that stop the services and delete the files.
     var deletions: [LabCommand] { loss.paths.deletions(stopping: seen.started.map(contents.service)) }
@@ -42,7 +48,7 @@ struct RestoreDraft {
     ///   - stores: The names of the manifest's stores.
     func drill(following title: String, backup: [String], stores: [String], onBase: Bool) -> DraftedDrill {
         let faults =
-            emptied.map { seen.neededDrop && $0.isInServer ? $0.drop : $0.deletion }
+            emptied.map { seen.worksAfterDrop && $0.isInServer ? $0.drop : $0.deletion }
             + (claims.isEmpty ? [] : ["{use: claim.delete, claim: \(YAMLText.list(claims))}"])
             + deletions.map(\.yaml)
         // A service that keeps running may recreate its other files at once, so then confirm only the restored ones.
@@ -64,8 +70,15 @@ struct RestoreDraft {
         let whose =
             loss.services.isEmpty
             ? "in the places that the section restores" : "for \(loss.services.sorted().inWords)"
-        let others =
-            loss.spared.isEmpty ? "" : " So is what another section restores: \(loss.spared.inWords)."
-        return "This is all data that was found \(whose): \(subjects.inWords). Backups are spared.\(others)"
+        let isOnlyDatabase =
+            loss.paths.isEmpty && claims.isEmpty && seen.restoresOnlyDatabases && loss.services.isEmpty
+        let isAll = loss.storesWithBackup.isEmpty && loss.claimsWithBackup.isEmpty
+        return [
+            isOnlyDatabase || !isAll
+                ? "The section restores \(subjects.inWords)."
+                : "This is all data that was found \(whose): \(subjects.inWords).",
+            seen.readBackups.isEmpty ? nil : "The backup that the section reads stays.",
+            loss.spared.isEmpty ? nil : "Another section restores \(loss.spared.inWords), which stays.",
+        ].compactMap(\.self).joined(separator: " ")
     }
 }

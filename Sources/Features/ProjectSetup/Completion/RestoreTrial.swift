@@ -26,6 +26,7 @@ struct RestoreTrial {
     private(set) var isSpoiled = false
     private let scratch: ScratchSandbox, lab: LabAccess, stores: [FoundData], services: [FoundService]
     private let timeout: Duration, playsTime: Duration
+    private let isOnBase: Bool
     private var survey: LabSurvey
     /// The number of the last record written; it starts above the numbers that the jobs use.
     private var record = 1000
@@ -43,7 +44,8 @@ struct RestoreTrial {
         stores = contents.data
         services = contents.services.filter { !$0.isStock }
         timeout = profile.manifest.settle * testbed.slowdown
-        badCommits = profile.gitOps == nil ? nil : try await BadCommitDraft(in: lab)
+        isOnBase = profile.gitOps != nil
+        badCommits = isOnBase ? try await BadCommitDraft(in: lab) : nil
         backups = try await BackupJobs(in: scratch, of: profile, stores: stores, byHand: byHand)
         // Pause cron, or the work of a job that starts on its schedule would be mistaken for the work of a section.
         _ = try await lab.lines(on: lab.machines) { _ in
@@ -61,10 +63,11 @@ struct RestoreTrial {
         try await cause(loss)
         let watch = try await FileReads(of: backups.files, in: lab)
         let began = ContinuousClock.now
-        let failure = try await follow(section)
+        let failure = try await follow(section, restoring: written)
         let duration = began.duration(to: .now)
         let neededDrop =
-            failure != nil && loss == nil && !section.runsPlays ? try await retryWithoutData(section) : nil
+            failure != nil && loss == nil && !section.runsPlays
+            ? try await retryWithoutData(section, restoring: written) : nil
         let reads = try await backups.sources(of: watch.end())
         let harm = failure == nil ? try await unhealthyProbes() : nil
         var rolledBack = [FoundData]()
@@ -86,9 +89,33 @@ struct RestoreTrial {
         isSpoiled =
             setUp.altersTheLab || failure ?? harm != nil || needed.isEmpty && !rolledBack.isEmpty
             || before.hasLostData(in: survey)
-        return Observation(
-            restoration: restoration, rolledBack: rolledBack, backups: needed, neededDrop: neededDrop == true,
-            failure: neededDrop == nil ? failure : nil, harm: harm, duration: duration, setUp: setUp)
+        var seen = Observation(
+            restoration: restoration, rolledBack: rolledBack, backups: needed, readBackups: files(reads),
+            worksAfterDrop: neededDrop == true, failure: neededDrop == nil ? failure : nil, harm: harm,
+            duration: duration, setUp: setUp)
+        if isOnBase, section.createsDatabase, seen.restoresOnlyDatabases, failure ?? harm == nil {
+            seen.worksAfterDrop = try await worksAfterDrop(section, of: rolledBack)
+        }
+        return seen
+    }
+
+    /// Finds the machines of the files that some jobs have written, and leaves out an app's own files.
+    private func files(_ paths: [Int: String]) -> [(machine: String, path: String)] {
+        let coverage = backups.coverage
+        return paths.flatMap { number, path in
+            (coverage.jobs[number]?.files ?? [:]).filter { machine, written in
+                written.contains(path) && !coverage.data.isLiveData(path, on: machine)
+            }.map { ($0.key, path) }
+        }
+    }
+
+    /// Whether a section that creates its databases also restores them when they are gone, and not only empty.
+    private mutating func worksAfterDrop(_ section: Section, of databases: [FoundData]) async throws -> Bool {
+        isSpoiled = true
+        for store in databases.map(\.store) { _ = try? await lab.run(store.drop, of: store) }
+        guard try await follow(section) == nil else { return false }
+        for one in databases where await lab.lastRecord(of: one.store) == nil { return false }
+        return true
     }
 
     private func cause(_ loss: Loss?) async throws {
@@ -99,19 +126,27 @@ struct RestoreTrial {
         }
     }
 
-    private func follow(_ section: Section) async throws -> String? {
-        try await scratch.follow(
+    /// Returns why the section has failed, if it has.
+    ///
+    /// An error that has not stopped the section counts only if none of the `written` stores has gone back to a backup.
+    private func follow(_ section: Section, restoring written: [FoundData] = []) async throws -> String? {
+        let problems = try await scratch.follow(
             section, stepDeadline: timeout + (section.runsPlays ? max(playsTime * 3, .seconds(300)) : .zero))
+        guard let error = problems.ignoredError, isOnBase, !written.isEmpty else { return problems.failure }
+        for one in written {
+            if let last = await lab.lastRecord(of: one.store), last != record { return nil }
+        }
+        return error
     }
 
     /// Follows a failed section again with the tables gone, then with the databases gone, since most dumps load only then.
     ///
     /// - Returns: Whether the databases had to be dropped; nil if the section fails in any case.
-    private func retryWithoutData(_ section: Section) async throws -> Bool? {
+    private func retryWithoutData(_ section: Section, restoring written: [FoundData]) async throws -> Bool? {
         let databases = stores.filter(\.isInServer).map(\.store)
         for drops in databases.isEmpty ? [] : [false, true] {
             for store in databases { _ = try? await lab.run(drops ? store.drop : store.deletion, of: store) }
-            if try await follow(section) == nil { return drops }
+            if try await follow(section, restoring: written) == nil { return drops }
         }
         return nil
     }

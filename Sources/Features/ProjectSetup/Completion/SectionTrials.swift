@@ -45,19 +45,23 @@ struct SectionTrials {
     ///
     /// A drill that depends on what other sections restore is reported last, so that their order does not matter.
     mutating func run(
-        _ sections: [Section], in fixture: DrillFixture, report: (Section, Outcome) throws -> Void
+        _ all: [Section], in fixture: DrillFixture, report: (Section, Outcome) throws -> Void
     ) async throws {
+        // Without a bad commit before it, a revert would break the lab, and show nothing.
+        let sections = all.filter { !$0.revertsCommit }
+        var badCommits: BadCommitDraft?
         var left: [(section: Section, retry: (loss: RestoreTrial.Loss, outcome: Outcome)?)] = sections.map {
             ($0, nil)
         }
         var waiting: [(section: Section, seen: Observation, jobs: DataCoverage)] = []
         let byHand = ScheduledJob.byHand(among: sections, of: profile)
-        while !left.isEmpty {
+        while !left.isEmpty || coverage == nil {
             try await ScratchSandbox.with(fixture) { scratch in
                 var lab = try await RestoreTrial(
                     scratch, of: profile, contents: contents, byHand: byHand, playsTime: playsTime)
                 let jobs = lab.backups.coverage
                 coverage = coverage ?? jobs
+                badCommits = lab.badCommits
                 while !lab.isSpoiled, !left.isEmpty {
                     let (section, retry) = left.removeFirst()
                     if jobs.jobs.values.contains(where: {
@@ -94,6 +98,11 @@ struct SectionTrials {
             others.restored.machines = []
             let hasNothing = draft(seen, in: jobs.data, others: others).subjects.isEmpty
             try report(section, .drill(drill(section, seen, jobs, others: hasNothing ? .init() : others)))
+        }
+        for section in all.filter(\.revertsCommit) {
+            let drill = badCommits?.drill(following: section).map(Outcome.drill)
+            try report(
+                section, drill ?? .none("it reverts a commit, so it needs a bad one; next: \(Self.byHand)"))
         }
     }
 
@@ -159,13 +168,16 @@ struct SectionTrials {
         let draft = draft(seen, in: jobs.data)
         let rebuild = RebuildDraft(of: section, seen, jobs: jobs)
         if seen.failure == nil, !seen.backups.isEmpty {
-            if let rebuild, rebuild.restoresSeveralServices {
+            if let rebuild, rebuild.restoresSeveralServices, !rebuild.holdsBackup {
                 return .outcome(.drill(rebuild.drill(stores: stores, playsTime: playsTime)))
             }
             if !draft.subjects.isEmpty { return .restore(seen) }
-        }
-        if seen.backups.isEmpty, let drill = lab.badCommits?.drill(following: section) {
-            return .outcome(.drill(drill))
+            if let store = draft.loss.storesWithBackup.first {
+                return .outcome(
+                    .none(
+                        "it reads its backup from \(store.label), so no backup would be left after the loss of that data; "
+                            + "next: have the job write to another place, \(Self.again)"))
+            }
         }
         let withoutJob = Outcome.none(
             "it restores \(draft.subjects.inWords), but no job writes its backup; "
@@ -178,7 +190,7 @@ struct SectionTrials {
         }
 
         var named = Targets()
-        named.addPaths(in: section.steps.flatMap(\.blocks).map(\.script).joined(separator: "\n"), on: nil)
+        named.addPaths(in: section.script, on: nil)
         func retrying(_ outcome: Outcome, also touched: [Restoration.Path] = []) -> TrialResult {
             let paths =
                 jobs.data.paths(around: jobs.data.files.filter(named.has)).map(Restoration.Path.init)

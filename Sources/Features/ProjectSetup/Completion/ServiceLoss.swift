@@ -19,6 +19,8 @@ struct ServiceLoss {
     private(set) var stores: [FoundData] = []
     /// Data of these services that is not deleted, because another section restores it.
     private(set) var spared: [String] = []
+    /// The claims and the folder stores that must stay, because the section reads its backup from them.
+    private(set) var claimsWithBackup: Set<String> = [], storesWithBackup: [FoundData] = []
 
     /// The data and the services that all other sections restore.
     struct Others {
@@ -61,6 +63,23 @@ struct ServiceLoss {
             !seen.restoration.paths.contains { !restored.contains($0) && $0.has(store) }
         }
         add(rest.filter { !elsewhere.has($0) }, of: data, stores: all, seen: seen, elsewhere: elsewhere)
+        spare(seen.readBackups, in: data)
+    }
+
+    private mutating func spare(_ backups: [(machine: String, path: String)], in data: LabData) {
+        func holdsBackup(_ folder: String, on machine: String?) -> Bool {
+            backups.contains { $0.machine == machine && $0.path.isAt(folder) }
+        }
+        claimsWithBackup = Set(
+            data.files.filter { holdsBackup($0.root.path, on: $0.machine) }.compactMap(\.claim))
+        claims.removeAll(where: claimsWithBackup.contains)
+        restored.removeAll { holdsBackup($0.name, on: $0.machine) }
+        further.removeAll { holdsBackup($0.name, on: $0.machine) }
+        let folders = stores.filter { $0.store.kind == .folder }
+        storesWithBackup = folders.filter { [claimsWithBackup] one in
+            !claimsWithBackup.isDisjoint(with: one.claims)
+                || one.store.settings["path"].map { holdsBackup($0, on: one.store.machine) } == true
+        }
     }
 
     private static func services(meantBy seen: Observation, putBack: [LabFile], in data: LabData) -> Set<
@@ -93,7 +112,7 @@ struct ServiceLoss {
             if elsewhere.touches(part) { spared.append(store.label) } else { stores.append(store) }
         }
         further = data.paths(around: files.filter { $0.claim == nil }).map(Restoration.Path.init)
-        claims = (seen.restoration.claims + files.compactMap(\.claim)).distinct
+        claims = (seen.claims + (seen.restoresOnlyDatabases ? [] : files.compactMap(\.claim))).distinct
     }
 
     /// All files and folders, each once.

@@ -9,10 +9,9 @@ struct BadCommitDraft: Sendable {
     /// The Applications that a commit can break, the best first, each with the path in its repository's URL.
     let applications: [(name: String, repository: String)]
 
-    /// Nil if the section reverts nothing, or if there is nothing to break.
+    /// Nil if there is nothing to break.
     func drill(following section: Section) -> DraftedDrill? {
-        let script = section.steps.flatMap(\.blocks).map(\.script).joined(separator: "\n").lowercased()
-        guard script.contains(/\bgit\b.* revert\b/) else { return nil }
+        let script = section.script.lowercased()
         let words = Set(script.split { !$0.isLetter && !$0.isNumber && $0 != "-" }.map(String.init))
         func likelihood(_ one: (name: String, repository: String)) -> Int {
             let isCloned = script.has(one.repository) && words.contains(one.repository.fileName)

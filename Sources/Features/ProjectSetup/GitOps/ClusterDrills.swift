@@ -54,11 +54,20 @@ struct ClusterDrills {
         guard let section else { return }
         let title = YAMLText.quoted(section.title)
         let manual = "manual: {minutes: 2, does: bring-back}"
-        if let step = section.sections.flatMap(\.steps).first(where: { $0.role == .human && $0.block == nil })
-        {
+        let steps = section.sections.flatMap(\.steps)
+        guard !steps.contains(where: { $0.manual?.action != nil }) else { return }
+        if let step = steps.first(where: { $0.role == .human && $0.block == nil }) {
             let words = YAMLText.quoted(step.item.replacing("[HUMAN] ", with: ""))
             drills[drills.count - 1].stepRules.append("- {prose: \(words), under: \(title), \(manual)}")
+        } else if target == "all", let first = section.sections.first(where: { !$0.steps.isEmpty }),
+            let block = first.steps[0].blocks.first
+        {
+            drills[drills.count - 1].stepRules += [
+                "# The power comes back before this step.",
+                DraftedDrill.manualStep("bring-back", minutes: 2, before: block, in: first),
+            ]
         } else {
+            // Only its author knows at which step a section expects a single node back.
             notes.append(
                 "\"\(section.title)\" has no [HUMAN] step that switches the machine on; name your sentence under "
                     + "`runbook.steps`: {prose: WORDS, under: \(title), \(manual)}")

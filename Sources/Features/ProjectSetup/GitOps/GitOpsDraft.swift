@@ -12,6 +12,14 @@ struct GitOpsDraft {
 
     private static let applicationsFile = "applications.yaml"
 
+    /// The lines under `runbook`.
+    static func settings(ofRunbook path: String) -> [String] {
+        [
+            "path: \(YAMLText.quoted(path))", "reading: wide",
+            "shell: as typed  # As in a terminal. With `strict`, each failed command fails the drill.",
+        ]
+    }
+
     private var roots: [String] { reading.roots + applications.map { "\(folder)/\($0.name)" } }
 
     /// Production's images that are not built.
@@ -57,7 +65,7 @@ struct GitOpsDraft {
             ],
             Self.mapping("gitops", gitOps),
             images.manifest,
-            Self.mapping("runbook", runbook.map { ["path: \($0)", "reading: wide"] } ?? []),
+            Self.mapping("runbook", runbook.map(Self.settings(ofRunbook:)) ?? []),
             reading.buckets.isEmpty
                 ? []
                 : ["# The sandbox has a bucket of its own under each URL."]

@@ -24,6 +24,15 @@ extension NewProject {
     /// Whether there is an Ansible inventory, from which a lab of the user's own machines can be made.
     package func hasInventory() throws -> Bool { try !RepositoryContents(of: tree).inventories.isEmpty }
 
+    /// The pages of the whole repository that may be its runbook.
+    var pagesAboutRecovery: [String] {
+        get throws {
+            let whole = RepositoryContents.Project(
+                folder: "", playbooks: [], configuration: nil, requirements: [])
+            return try RepositoryContents(of: tree).runbooks(of: whole)
+        }
+    }
+
     /// Describes the repository's Applications on a built-in base.
     package func describeApplications(on base: String, say: @escaping @Sendable (String) -> Void) async throws
         -> Result
@@ -40,13 +49,12 @@ extension NewProject {
                     ? "add a file with the root Application that you apply in production, and run this again"
                     : "correct that, and run this again")
         }
-        // A page with the default name counts as the runbook, so its sections need waivers or `validate` complains.
-        let (found, skipped) = try runbooks(
-            named: nil, among: tree.paths.filter { $0 == RunbookSettings().path })
+        // Name the runbook now: the lab is saved without it, so naming it later would cost another deployment.
+        let (found, skipped) = try runbooks(named: nil, among: pagesAboutRecovery)
         let draft = GitOpsDraft(
             folder: folder, reading: reading, base: base, runbook: found.first?.path,
             images: try images(of: reading))
-        let waivers = found.flatMap(\.procedures).map { MapDraft.waiver(name, $0.title) }
+        let waivers = found.prefix(1).flatMap(\.procedures).map { MapDraft.waiver(name, $0.title) }
         var result = draft.result
         result.notes += skipped
         let parity = "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/parity.yml"

@@ -30,6 +30,8 @@ import Foundation
     package var labFolder: String?
     /// The folders and files that the operator's side has, with all that is in them.
     package var operatorFolders: [String]?
+    /// Whether the lab is the built-in cluster.
+    package var hasBase = false
     package var machineFiles: MachineFiles?
     var networks: [LabNetwork] = []
 

@@ -20,6 +20,7 @@ struct StepCheck {
         self.profile = profile
         pathCheck = PathCheck(profile: profile)
         let played = Set(profile.playedItems.map(\.whitespaceNormalised))
+        if profile.hasBase { findings += OwnersLines.values(for: section).map(\.finding) }
         var logins: Set<Login> = []
         for step in section.steps {
             checkManual(step, played: played)

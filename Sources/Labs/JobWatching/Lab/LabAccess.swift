@@ -37,9 +37,10 @@ package struct LabAccess: Sendable {
                 way.command(command, terminal: nil), input: Array(input.utf8), deadline: .seconds(180),
                 outputLimit: 64 << 20)
             guard result.succeeded else {
+                // The last line of `kubectl exec` only repeats the status, and `redis-cli` prints its errors as output.
+                let errors = result.errorText.replacing(/command terminated with exit code \d+/, with: "")
                 throw NotYet(
-                    result.errorText.split(separator: "\n").last.map(String.init)
-                        ?? "exit status \(result.exit)")
+                    LastWords.of(errors) ?? LastWords.of(result.text) ?? "exit status \(result.exit)")
             }
             return result.text
         }

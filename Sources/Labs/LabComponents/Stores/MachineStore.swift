@@ -89,7 +89,10 @@ package struct MachineStore: Sendable, Equatable {
     package func script(_ script: String) -> String {
         guard case .claim(let text) = place else { return script }
         let claim = ObjectName(text)
-        let onNode = #"cd $1; shift; [[ $PWD != *~csi/* ]] || cd mount; "# + script
+        // After a boot, a pod may still seem ready while its volume is not mounted, and that is no empty volume.
+        let mounted =
+            #"mountpoint -q "$PWD" || [ "$(ls -A)" ] || { echo 'the claim is not mounted' >&2; exit 1; }; "#
+        let onNode = #"cd $1; shift; [[ $PWD != *~csi/* ]] || cd mount; "# + mounted + script
         return #"""
             found=$(\#(claim.kubectl) --request-timeout=5s get pvc,pods --output=json | jq -er --arg claim \#(claim.name) \#(Self.findMount.asShellWord)) ||
                 { echo 'no running pod has the claim \#(claim)' >&2; exit 1; }

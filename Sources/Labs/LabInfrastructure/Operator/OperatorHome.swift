@@ -15,11 +15,17 @@ package enum OperatorHome {
     private static let mark = ".filled"
 
     /// Fills the home, unless that has been done in this sandbox.
+    ///
+    /// Each clone gets a link beside `~/lab`, since a runbook names it as on its author's computer: `../NAME`.
     package static func fill(in testbed: Testbed) async throws {
         guard !FileManager.default.fileExists(atPath: "\(testbed.root.home)/\(mark)") else { return }
         let script = """
             [ ! -d \(pristine) ] || cp -a \(pristine)/. ~/lab
             [ ! -d /safe/home ] || cp -a /safe/home/. ~
+            cd ~
+            for clone in lab/\(SeededClone.place(of: "*")); do
+                [ ! -d "$clone" ] || [ -e "${clone##*/}" ] || ln -s "$clone" .
+            done
             : >~/\(mark)
             """
         try await testbed.output(of: ["sh", "-ec", script], timeout: .seconds(120))

@@ -65,7 +65,7 @@ struct ManifestSystem: SurveyedSystem {
 
     func isStillHealthy() async -> Bool { (try? await profile.health.repeated.check(in: testbed)) != nil }
 
-    func probeWithoutMachine() async throws -> String? {
+    func probeWithoutMachine() async throws -> (probe: String, machine: String)? {
         let off = try await sandbox.askEveryMachine { await $0.isOn }.filter { !$1 }.keys.sorted()
         for (name, probe) in profile.health.probes {
             let needed =
@@ -73,9 +73,15 @@ struct ManifestSystem: SurveyedSystem {
                 ? off : off.filter { (probe as? any MachineProbe)?.needs($0) == true }
             guard let machine = needed.first, (try? await probe.check(in: testbed)) == nil else { continue }
             try Task.checkCancellation()
-            return "\(name): \(machine) is still off"
+            return (name, machine)
         }
         return nil
+    }
+
+    func pendingPods(since seconds: Double) async -> [String] {
+        guard profile.gitOps != nil else { return [] }
+        let said = try? await testbed.output(of: [GitOps.program, "pending", "\(seconds)"])
+        return said?.split(separator: "\n").map { String($0).withoutLoggedPasswords } ?? []
     }
 
     func likelyCauses(of failure: String, since seconds: Double) async -> [String] {

@@ -1,6 +1,7 @@
 package import DrillEngine
 import DrillManifest
 import Machines
+import Runbooks
 
 extension ManifestProfile {
     package var ownAbilities: ProfileAbilities {
@@ -13,6 +14,8 @@ extension ManifestProfile {
         if !manifest.buckets.isEmpty { abilities.standIns.append(.buckets) }
         if manifest.postgresHosts != nil { abilities.standIns.append(.postgres) }
         if plan.sharedFolder != nil { abilities.standIns.append(.movingVolumes) }
+        if gitOps != nil, runbookSettings.replacesVaultsPod { abilities.standIns.append(.vaultsPod) }
+        if gitOps != nil, runbookSettings.replacesHomeFiles { abilities.standIns.append(.homeFiles) }
         abilities.checked = { checked(cache: $0) }
         abilities.addSurveyInputs = { try addSurveyInputs(to: &$0, withBackupOf: $1) }
         return abilities

@@ -25,6 +25,7 @@ extension ManifestProfile {
         profile.machinePrograms = programs?.machines
         profile.machineFiles = programs?.files
         profile.operatorFolders = OperatorSide.folders
+        profile.hasBase = gitOps != nil
         profile.labFolder = manifest.files.folder
         for drill in manifest.drills {
             for one in drill.cases { profile.mustReport[drill.name, default: [:]][one.name] = one.mustReport }

@@ -1,0 +1,133 @@
+"""An owner's runbook, unedited, gets right verdicts from the drills that `init` drafts."""
+
+import json
+import re
+import signal
+import tempfile
+import time
+from contextlib import contextmanager
+
+import pytest
+from gitops_project import Output
+from invoices_project import MANIFEST, RUNBOOK
+from user_project import Case
+
+RESTORE = "../erp/ops/restore-job.yaml"
+WITHOUT = "s#pg_restore#pg_restore -l $dump | grep -v {} >/tmp/list; pg_restore -L /tmp/list#"
+#: Each has an edit of the Job that restores, and what its verdict must say.
+WRONG_RESTORES = {
+    "owner": ("s/ --role=erp_role//", r"a leased login now owns \d+ objects of database erp"),
+    "sequences": (WITHOUT.format("SEQUENCE.SET"), r"sequence llx_\w+ is behind"),
+    "table": (WITHOUT.format("DATA.public.llx_facturedet"), "table llx_facturedet had 40 rows, has 0"),
+}
+
+pytestmark = pytest.mark.lab(minutes=4)
+
+
+@pytest.fixture(scope="module")
+def drafted(invoices):
+    """What the second `init` has printed."""
+    printed = invoices.draft()
+    invoices.commit()
+    return printed
+
+
+@pytest.fixture
+def project(invoices, drafted):
+    yield invoices
+    invoices.git("checkout", "--quiet", ".")
+
+
+def only_case(project, drill):
+    project.drillctl("run", drill)
+    (case,) = project.cases().values()
+    return case
+
+
+@contextmanager
+def watching(project, folder):
+    """Gives the output of `watch`, and the variables with which a command finds its lab."""
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as runs:
+        process = project.start("watch", DRILL_RUNS=runs)
+        try:
+            yield Output.of(process, folder / "watch.log"), {"DRILL_RUNS": runs}
+        finally:
+            process.send_signal(signal.SIGTERM)
+            process.wait(120)
+
+
+def test_the_database_is_dropped_and_its_dumps_get_a_warning(project, drafted):
+    (case,) = project.manifest["drills"]["DatabaseDrop"]["cases"]
+    assert (case["inject"]["use"], case["allowedLoss"]) == ("database.drop", ["erp"])
+    assert re.search("warning: no job saves the claim erp/documents, and the only backups of .*database erp", drafted)
+    assert "deploying the project once" not in drafted
+
+
+@pytest.mark.lab(minutes=7)
+def test_all_drafted_drills_pass_and_name_the_stand_ins(project):
+    project.drillctl("run")
+    cases = project.cases().values()
+    assert {case["drill"]: case["result"] for case in cases} == dict.fromkeys(
+        ["VaultSeal", "PowerCut", "DatabaseDrop"], "passed"
+    )
+    for case in cases:
+        named = {one["component"] for one in case["sandbox"]["substitutions"]}
+        assert {"Vault's pod", "the files in your home"} <= named
+
+
+@pytest.mark.parametrize("name", WRONG_RESTORES)
+def test_a_wrong_restore_fails(project, name):
+    script, words = WRONG_RESTORES[name]
+    project.edit(RUNBOOK, f"kubectl apply -f {RESTORE}", f"sed '{script}' {RESTORE} | kubectl apply -f -")
+    case = only_case(project, "DatabaseDrop")
+    assert re.match(f"failed: .*{words}", case.said), case.said
+    assert name != "owner" or len(case["survey"]["differences"]) == 1
+
+
+@pytest.mark.parametrize("drill", ["VaultSeal", "PowerCut", "DatabaseDrop"])
+def test_an_empty_section_fails(project, drill):
+    project.edit(MANIFEST, "\nprobes:\n", "\nsettle: 45s\nprobes:\n")
+    project.drillctl("mutate", drill, "--only", "empty")
+    (file,) = project.folder.glob("evidence/mutations/latest/*/*/verdict.json")
+    assert Case(file.parent)["result"] == "failed"
+
+
+def test_a_timeout_has_the_state_of_the_pod(project):
+    project.edit(MANIFEST, "  DatabaseDrop:\n", "  DatabaseDrop:\n    stepTimeout: 20s\n")
+    project.edit(RUNBOOK, f"kubectl apply -f {RESTORE}", f"sed s/=erp_role/=nobody/ {RESTORE} | kubectl apply -f -")
+    said = only_case(project, "DatabaseDrop").said
+    assert re.search("waiting in `kubectl -n erp wait job.*pod erp/dolibarr-restore-.* has failed.*nobody", said), said
+    assert "stepTimeout" not in said
+
+
+def test_a_machine_that_nobody_switches_on_is_named(project):
+    project.edit(MANIFEST, "  PowerCut:\n", "  PowerCut:\n    stepTimeout: 20s\n")
+    project.edit(MANIFEST, "manual: {minutes: 2, does: bring-back}", "watch: 10s")
+    said = only_case(project, "PowerCut").said
+    assert re.match("failed: .*pi1 is still off.*does: bring-back", said) and "stepTimeout" not in said, said
+
+
+def test_watch_starts_from_the_saved_lab(project, tmp_path):
+    with watching(project, tmp_path) as (output, _):
+        assert "from the saved lab" in output.until("up with profile", 900)
+        assert ": healthy in" in output.result()
+
+
+@pytest.mark.lab(minutes=6)
+def test_ten_first_deployments_each_start_one_pod_once(invoices, tmp_path):
+    # No lab is saved with this file.
+    (unsaved := invoices.folder / "unsaved.txt").write_text(str(time.time_ns()))
+    try:
+        with watching(invoices, tmp_path) as (output, lab):
+            assert "deploying all" in output.until("up with profile", 900)
+            for number in range(10):
+                if number:
+                    invoices.run_once("restore", **lab)
+                assert ": healthy in" in output.result()
+                listed = invoices.start("shell", "--", "kubectl", "-n", "erp", "get", "events", "-ojson", **lab)
+                events = json.loads(listed.communicate()[0])["items"]
+                pods = [one["reason"] for one in events if one["reason"] in ("Scheduled", "Started", "Killing")]
+                starts = [one["count"] for one in events if one["reason"] == "Started"]
+                assert (sorted(pods), starts) == (["Scheduled", "Started"], [1])
+    finally:
+        unsaved.unlink()
