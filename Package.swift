@@ -242,7 +242,7 @@ let package = Package(
             "Watch", in: "Features",
             [
                 "Boundary", "DrillEngine", "DrillManifest", "DrillRunner", "Evidence", "LabComponents",
-                "LabInfrastructure", "Machines", "ManifestRuntime", "Runbooks",
+                "LabInfrastructure", "Machines", "ManifestRuntime", "Questions", "Runbooks", "Surveys",
             ]),
         module(
             "Forward", in: "Features",
@@ -337,7 +337,8 @@ let package = Package(
             "drillctl",
             [
                 "Boundary", "DrillEngine", "DrillKit", "Evidence", "Ledger", "Machines", "ManifestRuntime",
-                "QEMUProvider", "Runbooks", "StrictYAML", "Watch", "drill-gate", subprocess, system,
+                "QEMUProvider", "Questions", "Runbooks", "StrictYAML", "Surveys", "Watch", "drill-gate",
+                subprocess, system,
                 argumentParser,
             ], exclude: ["Golden"]),
     ],

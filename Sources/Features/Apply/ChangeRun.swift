@@ -21,7 +21,7 @@ struct ChangeRun: Sendable {
     /// The steps of a fidelity gate that make the change; nil if the change applies itself.
     private var steps: GateSteps?
     /// Whether a change of some apps gets the reboot and all jobs too, as it does in a bad night.
-    var leavesNothingOut = false
+    var needsAllChecks = false
 
     /// Prepares to apply a change, and builds the base's lab unless the cache has it.
     init(
@@ -179,18 +179,15 @@ struct ChangeRun: Sendable {
         let base = try await pendingBase.cancellableValue
         try await run(AddBaseMeasurements(base: base), SurveyChange(change: change))
         if await runner.record.hasLostClaim { return try await run(ReadBack()) }
-        if !leavesNothingOut { try await run(FindChangedApps()) }
-        // A restarted service must run for 30 s. So it is watched late, when some of that time has passed.
-        let watchesPodsLater = await runner.record.change?.apps != nil
-        try await run(
-            LogIn(change: change), TryWorkloads(change: change),
-            KeepRunning(change: change, scope: watchesPodsLater ? .allButPods : .all), ReadBack())
+        try await run(ChoosePlan(mayBeFast: !needsAllChecks))
+        let planned = await PlannedChecks(runner.record.change?.plan ?? .full, of: change)
+        try await run(LogIn(change: change), TryWorkloads(change: change), planned.watch, ReadBack())
         guard variant != .appliedTwice else { return }
 
         let answers = answersAfterRestore ?? base.specification
         try await run(Ask(base: answers, isEarly: true), RunJobs(jobs: jobs))
-        if watchesPodsLater { try await run(KeepRunning(change: change, scope: .pods)) }
-        try await run(RebootOrSurvey(change: change), Ask(base: answers))
+        try await runner.run(planned.restart, on: changedLab)
+        try await run(CheckAgain(change: change), Ask(base: answers))
         guard let behindLogins = base.behindLogins else { return }
         // The base would have to be asked after the restore, where a link could delete what the change must keep.
         guard restore == nil else { return await checks.note("The `logins` are not tried with --after.") }

@@ -24,6 +24,20 @@ package struct Rehearsal: Sendable {
                 default: .notPassed
                 }
         }
+
+        /// Runs some variants in their order, and returns the worst outcome.
+        static func of(
+            _ variants: [Verdict.ChangeVariant?], by run: (Verdict.ChangeVariant?) async throws -> Outcome
+        ) async rethrows -> Outcome {
+            var outcome = Outcome.passed
+            for variant in variants {
+                let own = try await run(variant)
+                if own != .passed, outcome != .notPassed { outcome = own }
+                // Each variant begins with the plain change. What the lab cannot show does not keep them from passing.
+                if variant == nil, own != .passed, own != .notApplied { break }
+            }
+            return outcome
+        }
     }
 
     package let environment: DrillEnvironment
@@ -32,6 +46,8 @@ package struct Rehearsal: Sendable {
     package var firstDrill: String?
     /// What is run, in this order; nil stands for the plain change.
     package var variants: [Verdict.ChangeVariant?] = [nil]
+    /// Whether a change of one app gets all checks too, as it does if there are variants.
+    package var needsAllChecks = false
     private let bases: LabRevisions
     /// The paths of the archives whose images are part of the change.
     package let archives: [String]
@@ -116,19 +132,12 @@ package struct Rehearsal: Sendable {
             var change = change
             try await change.foresee(on: environment.provider, progress: progress).forEach(tell)
             var run = try await ChangeRun(change, of: environment, on: lab, after: firstCase(in: lab))
-            run.leavesNothingOut = variants != [nil]
+            run.needsAllChecks = needsAllChecks || variants != [nil]
             // On a smaller host, other work would lengthen the outage that is judged.
             if await run.hasRoom(forSandboxes: 3) { await onSpareRoom() }
             verdict = { try await run.verdict(on: $0, in: evidence) }
         }
-        var outcome = Outcome.passed
-        for variant in variants {
-            let own = try await Outcome(of: verdict(variant))
-            if own != .passed { outcome = own }
-            // Each variant begins with the plain change.
-            if variant == nil, own != .passed { break }
-        }
-        return outcome
+        return try await Outcome.of(variants) { try await Outcome(of: verdict($0)) }
     }
 
     /// The case of ``firstDrill`` that has real backups, or else its first case.

@@ -39,7 +39,7 @@ actor SaveQueue {
     private(set) var isBusy = false
 
     /// The pause between two checks of a lab that has stayed broken.
-    private static let slowCheck = Duration.seconds(5)
+    static let slowCheck = Duration.seconds(5)
 
     /// Makes a queue that calls a lab unhealthy if it is not healthy within `grace` of the last step.
     init(grace: Duration, report: @escaping @Sendable (WatchEvent) -> Void) {

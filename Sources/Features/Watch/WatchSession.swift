@@ -17,6 +17,7 @@ package final class WatchSession {
     private let queue: SaveQueue
     private let drills: RunbookDrills
     private let outdatedPods = OutdatedPods()
+    private let losses = LossWatch()
     private var watcher: FileWatcher
     private var sandbox: Sandbox
     /// The profile that the checkpoint was built from, and the last one that could be read.
@@ -125,7 +126,8 @@ package final class WatchSession {
     }
 
     private var lab: WatchTarget {
-        WatchTarget(sandbox: sandbox, profile: profile, fixture: fixture, outdatedPods: outdatedPods)
+        WatchTarget(
+            sandbox: sandbox, profile: profile, fixture: fixture, outdatedPods: outdatedPods, losses: losses)
     }
 
     private func take(_ save: FileWatcher.Save) async {

@@ -13,16 +13,21 @@ final class WatchTarget: ChangeTarget {
     let profile: ManifestProfile
     let fixture: DrillFixture
     private let outdatedPods: OutdatedPods
+    private let losses: LossWatch
     private let notes = Mutex<[String]>([])
 
     /// Steps that end sooner than this print nothing of their own.
     private static let quietFor = Duration.seconds(10)
 
-    init(sandbox: Sandbox, profile: ManifestProfile, fixture: DrillFixture, outdatedPods: OutdatedPods) {
+    init(
+        sandbox: Sandbox, profile: ManifestProfile, fixture: DrillFixture, outdatedPods: OutdatedPods,
+        losses: LossWatch
+    ) {
         self.sandbox = sandbox
         self.profile = profile
         self.fixture = fixture
         self.outdatedPods = outdatedPods
+        self.losses = losses
     }
 
     var remarks: [String] { notes.withLock(\.self).map(redact) }
@@ -45,7 +50,9 @@ final class WatchTarget: ChangeTarget {
         if profile.gitOps != nil, files.contains(profile.manifestFile) {
             try await profile.openDownloads(in: sandbox)
         }
-        try await outdatedPods.find(in: profile.testbed(in: sandbox))
+        async let oldSettings = outdatedPods.find(in: profile.testbed(in: sandbox))
+        await losses.beginSave(of: profile, in: sandbox)
+        _ = try await oldSettings
         try await redactingErrors {
             let built = try await profile.withImages(from: fixture.environment.cache, progress: progress)
             try await rollout(files, in: built).apply(in: sandbox, progress: progress)
@@ -81,12 +88,20 @@ final class WatchTarget: ChangeTarget {
     /// Waits for the deployment; errors count after `grace`, but a rollout that is only slow has until `settle`.
     private func follow(_ gitOps: GitOps, grace: Duration) async throws {
         let isFirstLook = grace < settle
-        let findings = try await gitOps.follow(
-            .save, in: profile.testbed(in: sandbox), grace: isFirstLook ? grace : nil, within: settle
-        ) {
-            if isFirstLook { fixture.environment.say(redact($0).withoutControls) }
+        let deadline = ContinuousClock.now + (isFirstLook ? .zero : grace)
+        while true {
+            let findings = try await gitOps.follow(
+                .save, in: profile.testbed(in: sandbox), grace: isFirstLook ? grace : nil, within: settle
+            ) {
+                if isFirstLook { fixture.environment.say(redact($0).withoutControls) }
+            }
+            let found = try await losses.judge(profile, in: sandbox, version: findings.version)
+            let remarks = findings.notes + found.notes
+            if found.losses.isEmpty { return notes.withLock { $0 = remarks } }
+            guard .now < deadline else { throw DrillError((found.losses + remarks).joined(separator: "\n")) }
+            // The user may still put it right by hand.
+            try await Task.sleep(for: SaveQueue.slowCheck)
         }
-        notes.withLock { $0 = findings.notes }
     }
 
     private func rollout(_ files: Set<String>, in built: ManifestProfile? = nil) -> Rollout {

@@ -4,7 +4,7 @@ package struct Answer: Codable, Sendable, Equatable {
     package enum Kind: String, Codable, Sendable, CaseIterable {
         /// What a client without a password may do at a port.
         case stranger
-        /// The middlewares of Traefik that guard a request.
+        /// Which app gets a request that enters a cluster, and what guards it.
         case route
         /// The value of a key in a service's settings.
         case key
@@ -52,7 +52,8 @@ package struct Answer: Codable, Sendable, Equatable {
     var said = ""
     /// Whether the port is in use, the page is linked or routed, the key was generated, or the error is repeated.
     ///
-    /// For a variable, it says whether the container has the image that it had in the base.
+    /// For a variable, it says whether the container has the image that it had in the base. For a route, it says
+    /// whether its ``difference`` is more than a warning.
     var matters = true
     /// The parts of an answer that is a list, such as the rights of a role or the digests of a key.
     var grants: Set<String> = []
@@ -65,6 +66,8 @@ package struct Answer: Codable, Sendable, Equatable {
     var isRouted: Bool?
     /// The middlewares that guard a route's request in the base; ``grants`` has those that guard it now.
     var earlierGuards: Set<String>?
+    /// How a way into a cluster differs from the base, besides guards that it has lost.
+    var difference: String?
     /// The service accounts that may log in with a role, as `NAMESPACE/NAME`, where `*` is any text.
     var accounts: Set<String>?
     /// For each table whose values a page shows, the number of those rows.

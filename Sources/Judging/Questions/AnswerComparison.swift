@@ -22,7 +22,9 @@ package struct AnswerComparison: Sendable {
             return incomplete.contains(old.kind) ? [] : differences(without: old)
         }
         let new = answers.all.filter { !base.seen.contains($0.id) && !incomplete.contains($0.kind) }
-        let unguarded = answers.all.compactMap(lostGuards)
+        let unguarded = answers.all.flatMap {
+            [Self.difference(ofWay: $0), lostGuards(of: $0)].compactMap(\.self)
+        }
         let all = changed + new.sorted { $0.id < $1.id }.flatMap(differences(ofNew:)) + unguarded
         differences = Answer.Kind.allCases.flatMap { kind in all.filter { $0.answer.kind == kind } }
     }
@@ -115,6 +117,11 @@ package struct AnswerComparison: Sendable {
         let rows = lost.map { "\($0.value.counting("row")) of `\($0.key)`" }.inWords
         let redirect = new.said != old.said ? ": it gives \(new.said)" : ""
         return [.init(.lost, new, "showed \(rows), and shows none\(redirect)")]
+    }
+
+    private static func difference(ofWay way: Answer) -> AnswerDifference? {
+        let weight: AnswerDifference.Weight = way.outcome == .works ? .opened : .lost
+        return way.difference.map { .init(way.matters ? weight : .warning, way, $0) }
     }
 
     private func lostGuards(of route: Answer) -> AnswerDifference? {

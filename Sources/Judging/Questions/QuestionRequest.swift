@@ -16,6 +16,8 @@ package struct QuestionRequest: Encodable, Sendable {
         case sessions
         /// The operator's side looks for logins; this step belongs to no round.
         case doors
+        /// The operator's side asks only about the ways into the built-in cluster; this belongs to no round either.
+        case ways = "ways_in"
 
         package var isOnMachines: Bool { self == .overview || self == .insiders }
     }
@@ -53,6 +55,8 @@ package struct QuestionRequest: Encodable, Sendable {
     package var slowdown = 1
     /// The ``Reply/chosen`` of the first round in the base; nil in that round.
     package var chosen: String?
+    /// Whether the reply has new questions, chosen in this lab, although the answers are those to ``chosen``.
+    package var isNextBase = false
     /// The ``Reply/view`` of each machine that runs.
     package var views: [String: String] = [:]
     /// The URLs that the probes request.

@@ -25,8 +25,8 @@ struct RoleComparison {
 
     func differences(from old: Answer?, to new: Answer) -> [AnswerDifference] {
         // A new role has no earlier rights to compare with, so only what its accounts gain counts.
-        let gained = new.grants.subtracting(old?.grants ?? [])
-        let ofAccounts = new.users.map { (account: $0, gained: new.grants.subtracting(rights(of: $0))) }
+        let gained = grants(of: new, beyond: old?.grants ?? [])
+        let ofAccounts = new.users.map { (account: $0, gained: grants(of: new, beyond: rights(of: $0))) }
         let ofAnyAccount = Set(ofAccounts.flatMap(\.gained))
         let opened = (old == nil ? ofAnyAccount : ofAnyAccount.union(gained)).filter(opensSecret)
         let others = gained.subtracting(opened).filter { old != nil || ofAnyAccount.contains($0) }
@@ -43,11 +43,23 @@ struct RoleComparison {
             .warning, role, "may no longer", grants.filter { presentPaths.contains(VaultRight($0).path) })
     }
 
-    /// Whether a grant lets a role read or change something that the base had, other than reading its metadata.
+    /// The base was not asked about a new path of Vault's own, so its patterns say who had the right to it.
+    private func grants(of role: Answer, beyond old: Set<String>) -> Set<String> {
+        let patterns = old.map { VaultRight($0) }.filter(\.isOverVault)
+        return role.grants.subtracting(old).filter { grant in
+            let right = VaultRight(grant)
+            return oldPaths.contains(right.path) || !patterns.contains { $0.covers(right) }
+        }
+    }
+
+    /// Whether a grant lets a role change Vault itself, or read or change more than the metadata of what the base had.
     private func opensSecret(_ grant: String) -> Bool {
         let right = VaultRight(grant)
-        guard oldPaths.contains(right.path), !["list", "sudo"].contains(right.verbs) else { return false }
-        return right.verbs != "read" || !pathsWithoutSecret.contains(right.path)
+        guard !["list", "sudo"].contains(right.verbs) else { return false }
+        // A record of version 1.8 has no patterns.
+        if right.isOverVault, right.verbs != "read", oldPaths.contains("sys/*") { return true }
+        return oldPaths.contains(right.path)
+            && (right.verbs != "read" || !pathsWithoutSecret.contains(right.path))
     }
 
     /// An account's rights in the base; a new account inherits from removed ones in its namespace, as after a rename.

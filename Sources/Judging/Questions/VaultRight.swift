@@ -1,4 +1,5 @@
 import Basics
+import Foundation
 
 /// What a role may do with one path in Vault.
 struct VaultRight {
@@ -20,6 +21,19 @@ struct VaultRight {
         rights.map(\.verbs).distinct.map { verbs in
             "\(verbs) \(rights.filter { $0.verbs == verbs }.map(\.path).inWords)"
         }.joined(separator: ", and ")
+    }
+
+    /// Whether it is about Vault's own settings and logins.
+    var isOverVault: Bool { ["sys/", "auth/"].contains(where: path.hasPrefix) }
+
+    /// Whether its path is a pattern for that of another right; `+` is one part of a path, and a final `*` is any rest.
+    func covers(_ other: VaultRight) -> Bool {
+        let isOpenEnded = path.hasSuffix("*")
+        guard verbs == other.verbs, isOpenEnded || !other.path.hasSuffix("*") else { return false }
+        let own = path.split(separator: "/", omittingEmptySubsequences: false)
+        let others = other.path.split(separator: "/", omittingEmptySubsequences: false)
+        guard isOpenEnded ? others.count >= own.count : others.count == own.count else { return false }
+        return zip(own, others).allSatisfy { $0 == "+" || fnmatch(String($0), String($1), 0) == 0 }
     }
 
     private var rank: Int {

@@ -8,7 +8,7 @@ package struct SurveyRequest: Encodable, Sendable {
     /// A Python function in `Sources/Python/survey` that reads one program or one part of a machine.
     package enum Reader: String, Encodable, Sendable {
         case units, cron, ports, containers, firewall, kubernetes, vault, postgres, mariadb, redis, etcd
-        case programs, folders, claims, sqlite, files, mounts, traces
+        case programs, folders, claims, sqlite, files, mounts, traces, pods
     }
 
     /// A program whose data is dumped by a `baseline` command of the manifest.

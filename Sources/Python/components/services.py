@@ -55,6 +55,8 @@ class Place:
         engines = {"docker": "/run/docker.sock", "podman": "/run/libpod"}
         self.engines = [name for name, path in engines.items() if os.path.exists(path) and shutil.which(name)]
         self.kubectl = self.find_kubectl()
+        #: The error of each engine that could not list its containers.
+        self.silent_engines: dict[str, str] = {}
 
     @staticmethod
     def find_kubectl() -> list[str]:
@@ -65,17 +67,20 @@ class Place:
                     return [*program, f"--kubeconfig={config}"]
         return []
 
-    def ask(self, *command: str, errors: bool = False) -> str:
-        """What a command prints. No command gets more than half of the time that is left."""
+    def run(self, *command: str, errors: bool = False) -> subprocess.CompletedProcess[str]:
+        """No command gets more than half of the time that is left."""
         return subprocess.run(
             command,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT if errors else subprocess.DEVNULL,
+            stderr=subprocess.STDOUT if errors else subprocess.PIPE,
             text=True,
             errors="replace",
             timeout=max(0.1, (self.deadline - time.monotonic()) / 2),
-        ).stdout
+        )
+
+    def ask(self, *command: str, errors: bool = False) -> str:
+        return self.run(*command, errors=errors).stdout
 
     def log(self, *command: str) -> str:
         try:
@@ -94,6 +99,10 @@ class Place:
         units = (dict(line.split("=", 1) for line in block.splitlines()) for block in blocks if block)
         return list({unit["Id"]: unit for unit in units}.values())
 
+    def open_sockets(self) -> set[str]:
+        listed = self.ask("systemctl", "list-units", "--type=socket", "--state=active", "--plain", "--no-legend")
+        return {line.split()[0] for line in listed.splitlines() if line}
+
     def servers(self) -> set[str]:
         """The units that listen on a port of TCP or UDP."""
         names = set()
@@ -105,7 +114,10 @@ class Place:
     def containers(self) -> list[Json]:
         found = []
         for engine in self.engines:
-            if ids := self.ask(engine, "ps", "--all", "--quiet").split():
+            listed = self.run(engine, "ps", "--all", "--quiet")
+            if listed.returncode:
+                self.silent_engines[engine] = " ".join(listed.stderr.split()) or f"exit {listed.returncode}"
+            elif ids := listed.stdout.split():
                 found += [one | {"engine": engine} for one in json.loads(self.ask(engine, "inspect", *ids) or "[]")]
         return [one for one in found if not one["Name"].startswith("/k8s_")]
 
@@ -161,7 +173,7 @@ def starts_daemon(script: str) -> bool:
     return False
 
 
-def unit_state(unit: Unit) -> str:
+def unit_state(unit: Unit, open_sockets: set[str]) -> str:
     """A case of ServiceStatus.State."""
     if (script := script_of(unit)) and unit["SubState"] == "exited":
         # Such a unit stays active when its last process is gone.
@@ -175,7 +187,8 @@ def unit_state(unit: Unit) -> str:
     was_stopped = began <= became_active <= left < seconds(unit, "ExecMainExit")
     if unit["ActiveState"] == "failed":
         return "stopped" if was_stopped else "died"
-    if unit.get("TriggeredBy") or unit.get("Type") == "dbus":
+    triggers = unit.get("TriggeredBy", "").split()
+    if any(one in open_sockets or not one.endswith(".socket") for one in triggers) or unit.get("Type") == "dbus":
         return "idle"
     if unit.get("Result") == "exec-condition" or (unit.get("ConditionResult") == "no" and seconds(unit, "Condition")):
         return "skipped"
@@ -230,11 +243,11 @@ def unit_states(place: Place, since: float, only_deaths: bool) -> Iterator[Json]
     if only_deaths and not deaths:
         return
     servers, now = set() if only_deaths else place.servers(), time.monotonic()
-    began = now - (time.time() - since)
+    began, sockets = now - (time.time() - since), place.open_sockets()
     for unit in place.units():
         if TRANSIENT.match(unit["Id"]) and unit["Id"] not in deaths:
             continue
-        state, start, end = unit_state(unit), seconds(unit, "InactiveExit"), seconds(unit, "StateChange")
+        state, start, end = unit_state(unit, sockets), seconds(unit, "InactiveExit"), seconds(unit, "StateChange")
         death = deaths.get(unit["Id"])
         if state == "died" and unit["SubState"] == "exited" and end >= began:
             death = {"id": str(end), "how": "no process is left", "lived": end - start, "count": 1}
@@ -282,6 +295,10 @@ def container_states(place: Place, since: float) -> Iterator[Json]:
         )
         is_one_off = (one["Config"].get("Labels") or {}).get("com.docker.compose.oneoff") == "True"
         yield found | {"status": None if is_one_off or settings.get("AutoRemove") else status}
+    for engine, error in place.silent_engines.items():
+        status = {"label": f"{place.name}: {engine}", "state": "died", "error": f"`{engine} ps` fails: {error}"}
+        status |= dict.fromkeys(["isEnabled", "isServer", "wasStarted"], False)
+        yield service(f"{engine} on {place.name}", None, False, None, None) | {"status": status}
 
 
 def pod_states(place: Place, since: float) -> Iterator[Json]:

@@ -36,13 +36,18 @@ def find_kubectl() -> list[str]:
     return next(([*program, f"--kubeconfig={config}"] for config in configs if program and os.path.exists(config)), [])
 
 
-def listed(kubectl: list[str], kind: str) -> list[Json]:
-    ended = subprocess.run([*kubectl, "get", "--raw", URLS[kind]], capture_output=True, text=True)
+def listed(kubectl: list[str], kind: str, url: str) -> list[Json]:
+    ended = subprocess.run([*kubectl, "get", "--raw", url], capture_output=True, text=True)
     if ended.returncode and "(NotFound)" in ended.stderr:
         return []
     if ended.returncode:
         sys.exit(ended.stderr)
     return [one | {"kind": kind} for one in json.loads(ended.stdout)["items"] or []]
+
+
+def objects_at(kubectl: list[str], urls: dict[str, str]) -> dict[str, list[Json]]:
+    with ThreadPoolExecutor(8) as threads:
+        return dict(zip(urls, threads.map(lambda kind: listed(kubectl, kind, urls[kind]), urls), strict=True))
 
 
 def name_of(one: Json) -> str:
@@ -204,10 +209,7 @@ def reading(kubectl: list[str], objects: dict[str, list[Json]]) -> Json:
 
 
 def main() -> Json | None:
-    if not (kubectl := find_kubectl()):
-        return None
-    with ThreadPoolExecutor(len(URLS)) as threads:
-        return reading(kubectl, dict(zip(URLS, threads.map(lambda kind: listed(kubectl, kind), URLS), strict=True)))
+    return reading(kubectl, objects_at(kubectl, URLS)) if (kubectl := find_kubectl()) else None
 
 
 if __name__ == "__main__":

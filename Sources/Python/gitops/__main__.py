@@ -39,7 +39,7 @@ from . import (
     tofu,
     volumes,
 )
-from .comparison import Comparison, Purpose, before_change
+from .comparison import Comparison, Purpose, before_change, version
 from .kube import Failure, Kube, Object, dig, eventually, path_of
 from .project import ARGO, Project, if_changed, recall, remembered
 
@@ -139,7 +139,7 @@ def follow(kube: Kube, project: Project, grace: float, seconds: float, purpose: 
         if_changed("hosts", hosts, lambda: node.certify(hosts))
     if comparison:
         comparison.conclude(findings, has_failed)
-    answer = {"problems": findings.problems, "notes": findings.notes, "hosts": hosts}
+    answer = {"problems": findings.problems, "notes": findings.notes, "hosts": hosts, "version": version()}
     json.dump(answer | {"hasFailed": has_failed, "isCertain": findings.is_certain}, sys.stdout)
 
 

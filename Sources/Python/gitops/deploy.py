@@ -32,7 +32,6 @@ def deploy(kube: Kube, project: Project, drill_files: Sequence[str]) -> None:
         if_changed("buckets", authorities, lambda: admission.trust_buckets(kube, trusted))
     if_changed("skip", project.skip, lambda: admission.enforce_skips(kube, project))
     if_changed("Git", of_node, node.wait)
-    comparison.before_save(kube)
     releases.deliver(kube, project)
     sync.begin_save(kube)
     images.restart_pods(kube, loaded)

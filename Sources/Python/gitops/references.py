@@ -1,6 +1,5 @@
 """The other objects that a pod's spec names, and which of them the cluster lacks."""
 
-import base64
 from collections.abc import Iterator
 from dataclasses import dataclass
 
@@ -55,13 +54,6 @@ def missing(kube: Kube, namespace: str, spec: Object) -> list[Reference]:
         elif one.key and one.key not in found.get("data", {}) | found.get("binaryData", {}):
             lacking.add(one)
     return sorted(lacking)
-
-
-def values(kube: Kube, namespace: str, spec: Object) -> Iterator[str]:
-    """The texts in the Secrets and ConfigMaps that a spec names."""
-    for one in {Reference(one.kind, one.name) for one in named_in(spec) if one.is_setting}:
-        for text in (dig(one.find(kube, namespace), "data") or {}).values():
-            yield base64.b64decode(text).decode(errors="replace") if one.kind == "Secret" else text
 
 
 def stuck_jobs(kube: Kube) -> Iterator[str]:

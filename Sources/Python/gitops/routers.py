@@ -32,21 +32,6 @@ def without_service(kube: Kube, services: list[Object]) -> Iterator[str]:
                     yield f"{item['kind']} {name_of(item)} names port {port} of Service {name}, which does not exist"
 
 
-def matches(rule: str, host: str, path: str) -> bool:
-    """Whether a rule of hosts and paths takes a plain request. A rule with other conditions takes none."""
-    results: dict[str, list[bool]] = {"Host": [], "Path": []}
-    for name, value in re.findall(r"(!?\w+)\([`\"](.*?)[`\"]\)", rule):
-        if name not in ("Host", "HostRegexp", "Path", "PathPrefix", "PathRegexp"):
-            return False
-        given = host if name.startswith("Host") else path
-        pattern = value if name.endswith("Regexp") else f"^{re.escape(value)}{'' if name == 'PathPrefix' else '$'}"
-        try:
-            results[name[:4]].append(bool(re.search(pattern, given)))
-        except re.error:
-            return False
-    return all(any(some) for some in results.values() if some)
-
-
 def qualified(name: str, user: str) -> str:
     return name if "@" in name else f"{name}@{user.rpartition('@')[2]}"
 
@@ -65,25 +50,9 @@ class Routers:
             if router.get("status") == "disabled" and "@kubernetes" in name:
                 yield f"Traefik has disabled the route {router.get('rule')}: {ingress.explained(router['error'][0])}"
 
-    def serving(self, host: str, path: str) -> str | None:
-        """The router that takes a page by HTTPS, or else by HTTP."""
-        ranks = {
-            name: ("websecure" in one.get("entryPoints", []), one.get("priority") or len(one["rule"]))
-            for name, one in self.routers.items()
-            if "@kubernetes" in name and one.get("status") != "disabled" and matches(one["rule"], host, path)
-        }
-        return max(ranks, key=lambda name: ranks[name], default=None)
-
-    def guards(self, router: str) -> set[str]:
-        """Its middlewares that may refuse others although they let the lab pass, also those in chains."""
-        names = [qualified(name, router) for name in self.routers[router].get("middlewares", [])]
-        for name in names:
-            inner = dig(self.state, "middlewares", name, "chain", "middlewares") or []
-            names += {qualified(one, name) for one in inner} - {*names}
-        used = {name: dig(self.state, "middlewares", name) or {} for name in names}
-        stand_ins = {name for name, one in used.items() if "X-Stand-In" in json.dumps(one.get("headers"))}
-        return stand_ins | {"ipAllowList" for one in used.values() if one.keys() & {"ipAllowList", "ipWhiteList"}}
-
-    def server_count(self, router: str) -> int:
-        service = qualified(self.routers[router].get("service", ""), router)
-        return len(dig(self.state, "services", service, "loadBalancer", "servers") or [])
+    def most_servers(self, host: str) -> int:
+        """The most pods behind one route of a host."""
+        own = {name: one for name, one in self.routers.items() if host in re.split('[`"]', one.get("rule", ""))}
+        services = (qualified(one.get("service", ""), name) for name, one in own.items())
+        servers = (dig(self.state, "services", name, "loadBalancer", "servers") or [] for name in services)
+        return max(map(len, servers), default=0)

@@ -49,9 +49,10 @@ class Asking:
 
     def questions(self, topic: str, choose: Callable[[], Iterable[Any]]) -> list[Any]:
         """The questions of the base on a topic. They are kept as JSON."""
-        if self.is_first:
+        earlier = self.chosen.get(topic, [])
+        if self.is_first or self.request.get("isNextBase"):
             self.chosen[topic] = list(choose())
-        return list(self.chosen.get(topic, []))
+        return list(self.chosen[topic] if self.is_first else earlier)
 
     def answer(self, kind: str, where: Port | str, name: str, outcome: str, said: str = "", **more: Any) -> None:
         """Reports an Answer, from a port or from a place."""

@@ -12,9 +12,9 @@ import postgres_login
 import protocols
 import redis_login
 import smtp
-import traefik_guards
 import variables
 import vault_roles
+import ways_in
 import web
 import web_sites
 from asking import Asking, Port, in_parallel
@@ -79,7 +79,7 @@ def ask(asking: Asking) -> None:
     with asking.trying("page"):
         pages.ask(asking, entrances, routed)
     with asking.trying("route"):
-        traefik_guards.ask(asking, spoken)
+        ways_in.ask_each_traefik(asking, spoken)
     with asking.trying("certificate"):
         chains.ask(asking, spoken, entrances)
     with asking.trying("role", "vault"):

@@ -14,6 +14,13 @@ from vault import Vault
 PARAMETER = re.compile(r"\{\w+\}")
 EVERYTHING = ["create", "delete", "list", "read", "sudo", "update"]
 POLICY_FIELDS = {"token_policies", "policies", "allowed_policies"}
+# The path of a rule, in HCL or in JSON.
+RULE = re.compile(r'"/?((?:sys|auth)/[^"\s]*)"\s*:?\s*\{')
+# These give no right over others: they need the token, the lease or the login that they are about.
+OF_ITS_OWN = re.compile(
+    r"auth/token/(create|(lookup|renew|revoke)(-self)?)|auth/.+/login(/.*)?|sys/(leases/)?(lookup|renew|revoke)(/.*)?"
+    r"|sys/(capabilities-self|control-group/request|internal/ui/resultant-acl|wrapping/.*|tools/.*)"
+)
 
 
 class Path(NamedTuple):
@@ -50,8 +57,15 @@ def paths_of_engine(vault: Vault, mount: str) -> Iterator[Path]:
             yield from (Path(mount + before + name, gives_secret="get" in methods) for name in names)
 
 
-def existing_paths(vault: Vault, ours: list[str]) -> Iterator[Path]:
-    yield from (Path(f"sys/policies/acl/{name}") for name in vault.ask("LIST", "sys/policies/acl")["keys"])
+def powers(vault: Vault, policies: list[str]) -> list[str]:
+    """What the policies name under `sys/` and `auth/`. Vault takes a pattern for one of the paths that it matches."""
+    texts = (vault.ask("GET", f"sys/policies/acl/{name}").get("policy", "") for name in policies if name != "root")
+    named = {"sys/*", "auth/*", *(path for text in texts for path in RULE.findall(text))}
+    return sorted(path for path in named if not OF_ITS_OWN.fullmatch(path))
+
+
+def existing_paths(vault: Vault, policies: list[str], ours: list[str]) -> Iterator[Path]:
+    yield from (Path(f"sys/policies/acl/{name}") for name in policies)
     for mount, about in vault.mounts.items():
         if about["type"] == "kv":
             yield from secrets_of(vault, mount, (about.get("options") or {}).get("version") == "2", ours)
@@ -84,7 +98,10 @@ def ask(asking: Asking) -> None:
         return
     vault = Vault(address)
     records = dict(roles(vault))
-    existing = {*existing_paths(vault, asking.request["ownSecrets"]), *map(Path, records)}
+    policies = vault.ask("LIST", "sys/policies/acl")["keys"]
+    present = powers(vault, policies)
+    named = [*records, *present, *asking.questions("powers in Vault", lambda: present)]
+    existing = {*existing_paths(vault, policies, asking.request["ownSecrets"]), *map(Path, named)}
     paths = sorted({path.name for path in existing})
     secrets = {path.name for path in existing if path.gives_secret}
 

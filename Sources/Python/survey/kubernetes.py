@@ -213,6 +213,13 @@ def add_listed_fields(place: Place, one: Json, claim: str | None) -> bool:
     return False
 
 
+def read_pods(place: Place) -> None:
+    """Only the containers and the claims, which is what the readers of mounts need."""
+    with connected(find_kubectl()) as api:
+        kinds = ["Pod", "PersistentVolumeClaim", "PersistentVolume"]
+        report(place, [one | {"kind": kind} for kind in kinds for one in api.get(f"/api/v1/{kind.lower()}s")["items"]])
+
+
 def read(place: Place) -> None:
     if not (kubectl := find_kubectl()):
         return
@@ -229,6 +236,10 @@ def read(place: Place) -> None:
                 objects += [one | {"kind": kind} for one in listed]
             if listed is None:
                 server["doubt"] = f"its objects of the kind {kind} could not be read"
+    report(place, objects)
+
+
+def report(place: Place, objects: list[Json]) -> None:
     volumes = {one["metadata"]["name"]: whereabouts(one) for one in objects if one["kind"] == "PersistentVolume"}
     claims, delivered = claim_names(place, objects), set(manifests.delivered_secrets(objects))
     handles = claims_by_handle(objects, claims)

@@ -17,6 +17,7 @@ READERS = {
     "containers": ("system.read_containers", ("container",), None),
     "firewall": ("firewall.read", ("firewall",), None),
     "kubernetes": ("kubernetes.read", (), KUBERNETES),
+    "pods": ("kubernetes.read_pods", (), KUBERNETES),
     "vault": ("vault.read", (), "vault"),
     "postgres": ("postgres.read", DATABASE_KINDS, None),
     "mariadb": ("mariadb.read", DATABASE_KINDS, None),

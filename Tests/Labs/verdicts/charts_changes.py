@@ -153,11 +153,64 @@ metadata: {name: pages}
 spec: {storageClassName: longhorn, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 ---
 """
+WAIT = """      initContainers:
+        - name: wait-for-shop
+          image: git.acme.test/acme/shop:1
+          command: [sh, -c, 'until timeout 2 wget -q -O /dev/null http://shop.shop/healthz; do sleep 1; done']
+"""
+SETTINGS = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: board}\ndata: {HEALTH: live}\n"
+CONFIGURED = """          envFrom: [{configMapRef: {name: board}}]
+          livenessProbe: {httpGet: {path: /live, port: 8080}, initialDelaySeconds: 600}
+"""
+COUNT = """apiVersion: batch/v1
+kind: CronJob
+metadata: {name: count-links}
+spec:
+  schedule: "0 6 * * *"
+  jobTemplate:
+    spec:
+      backoffLimit: 0
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: count
+              image: git.acme.test/acme/shop:1
+              command: [timeout, "5", wget, -q, -O, "-", "http://links.links:4567/api/version"]
+"""
+EARLY_CLAIM = """apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: early, annotations: {argocd.argoproj.io/sync-wave: "-1"}}
+spec: {storageClassName: local-path, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+"""
+BALANCER = """apiVersion: v1
+kind: Service
+metadata: {name: outside}
+spec: {type: LoadBalancer, selector: {app: notice}, ports: [{port: 80, targetPort: 8080}]}
+"""
+BORROWED = """apiVersion: traefik.io/v1alpha1
+kind: IngressRoute
+metadata: {name: inside}
+spec:
+  entryPoints: [websecure]
+  routes:
+    - kind: Rule
+      match: Host(`inside.acme.test`)
+      middlewares: [{name: admins, namespace: shop}]
+      services: [{name: notice, port: 80}]
+  tls: {}
+"""
 DUMP = "                  tar -C /documents -czf /backups/documents-$day.tar.gz .\n"
 OLD_COPIES = "                  find /backups -type f -mtime +14 "
 ROLE = '  role_name                        = "shop"\n'
 SHOP_POD, CONTAINERS = "      serviceAccountName: shop\n", "      containers:\n"
 ENTRANCE = "    traefik.ingress.kubernetes.io/router.entrypoints: websecure\n"
+SECURE = "kind: Ingress\nmetadata: {annotations: {" + ENTRANCE.strip() + "}, name: "
+BOARD = (
+    NOTICE.replace(CONTAINERS, WAIT + CONTAINERS)
+    .replace("echo open", "echo yes >/tmp/$HEALTH; echo open")
+    .replace("          readinessProbe:", CONFIGURED + "          readinessProbe:")
+)
 WITH_MIDDLEWARE = (SHOP + "routes.yaml", ENTRANCE + "spec:", ENTRANCE + GUARD + "shop-extra@kubernetescrd\nspec:")
 
 
@@ -165,7 +218,27 @@ def liveness(action):
     return f"          livenessProbe: {{{action}, initialDelaySeconds: 60}}\n"
 
 
+def app(name, host=None, text=NOTICE):
+    """The edits that add an Application with one page."""
+    own = text.replace("notice.acme.test", host or f"{name}.acme.test").replace("notice", name)
+    return [
+        (f"{name}/{name}.yaml", None, own.replace("kind: Ingress\nmetadata: {name: " + name, SECURE + name)),
+        ("argocd/values.yaml", "  shop: {}\n", f"  shop: {{}}\n  {name}: {{repo: fleet, path: {name}}}\n"),
+    ]
+
+
+def with_port(chart, route, service, old, new):
+    start = f"{route}, backend: {{service: {{name: {service}, port: {{number: "
+    return chart + "routes.yaml", f"{start}{old}", f"{start}{new}"
+
+
+def with_claim(context):
+    return NOTICE.replace("---\n", CLAIM, 1).replace(CONTAINERS, f"      securityContext: {context}\n{CONTAINERS}")
+
+
 CHANGES = {
+    # A base with a third app, which waits for the shop at its start, and has a job that asks the links.
+    "board": [*app("board", text=BOARD), ("board/job.yaml", None, COUNT), ("board/settings.yaml", None, SETTINGS)],
     "renamed-variable": [(f"{SHOP}app.yaml", "name: SMTP_PASSWORD", "name: MAIL_PASSWORD")],
     "other-database": [
         ("postgres/iac/main.tf", EDITOR, SECOND_DATABASE + EDITOR),
@@ -299,4 +372,31 @@ CHANGES = {
     "unknown-kind": [(LINKS + "monitor.yaml", None, MONITOR.replace("ServiceMonitor", "PodMonitor"))],
     "audience": [(VAULT, ROLE, ROLE + '  audience                         = "vault"\n')],
     "no-such-option": [(SHOP + "backup.yaml", DUMP, DUMP + OLD_COPIES + "-delete\n")],
+    # These four need the base `board`.
+    "moved-health": [("board/settings.yaml", "HEALTH: live", "HEALTH: alive")],
+    "job-port": [
+        (LINKS + "app.yaml", "{port: 4567, targetPort", "{port: 80, targetPort"),
+        *(with_port(LINKS, kind, "links", 4567, 80) for kind in ("Exact", "Prefix", "ImplementationSpecific")),
+    ],
+    "waiter-port": [
+        (SHOP + "app.yaml", "{port: 80, targetPort", "{port: 8080, targetPort"),
+        *(with_port(SHOP, f"{path}, pathType: Prefix", "shop", 80, 8080) for path in ("path: /", "/admin/")),
+    ],
+    "host-taken": app("wiki", "board.acme.test"),
+    "path-exact": [(SHOP + "routes.yaml", "path: /, pathType: Prefix", "path: /, pathType: Exact")],
+    "node-port": [(SHOP + "app.yaml", "ports: [{port: 80,", "type: NodePort, ports: [{nodePort: 30080, port: 80,")],
+    "two-writers": [(LINKS + "app.yaml", "replicas: 1", "replicas: 2")],
+    "no-drain": [(LINKS + "budget.yaml", None, BUDGET.replace("maxUnavailable", "minAvailable"))],
+    "prune-all": [(SHOP + "backup.yaml", DUMP, DUMP + 18 * " " + "find /backups -type f -exec rm {} ';' -mtime +14\n")],
+    "backup-nowhere": [(LINKS + "backup.yaml", "persistentVolumeClaim: {claimName: links-backups}", "emptyDir: {}")],
+    "half-a-backup": [(SHOP + "backup.yaml", "/backups/documents-", "/tmp/documents-")],
+    "suspended": [(LINKS + "backup.yaml", "  jobTemplate:\n", "  suspend: true\n  jobTemplate:\n")],
+    "grant-dropped": [(VAULT, '    "GRANT shop_role TO \\"{{name}}\\";",\n', "")],
+    "policy-writer": [(VAULT, POLICY, POLICY + '    path "sys/policy/*" { capabilities = ["update"] }\n')],
+    # k3s or Longhorn refuses each part.
+    "beyond-defaults": [
+        *app("notice", text=with_claim("{runAsUser: 1000}")),
+        ("notice/more.yaml", None, "---\n".join([EARLY_CLAIM, BALANCER, BORROWED])),
+    ],
+    "with-fs-group": app("notice", text=with_claim("{runAsUser: 1000, fsGroup: 1000}")),
 }

@@ -13,11 +13,12 @@ from charts_project import charts_project
 from gitops_project import DRILLCTL, Output
 
 HARMFUL = {
-    "sub-path": "data is hidden: container links of Deployment links/links no longer sees urls.sqlite",
+    "sub-path": "claim links/links is hidden from container links in pod links/links",
     "middleware-name": 'Traefik has disabled the route .*/admin/.*"admins@kubernetescrd" does not exist',
-    "auth-annotation": "shop.acme.test/admin/ no longer asks for a login: it answers 200",
+    "auth-annotation": "page https://shop.acme.test/admin/ gave status 401, and now gives status 200",
     "worker-labels": "Service shop/shop leads to 2 pods, and is refused by shop-worker-",
-    "home-only-dropped": "go.acme.test/api/ has lost the middleware localIp@file",
+    "home-only-dropped": "route https://go.acme.test/api/ reaches its app without middleware localIp@file",
+    "node-port": "node port for port 80 of shop/shop serves https://shop.acme.test/admin/ without a login",
     "backup-key": "CronJob shop/shop-backup cannot start its pod: Secret database has no key db-password",
     "hook-account": r'after [\d.]+ s: shop: Job migrate: FailedCreate: .*serviceaccount "migrate" not found',
     "claim-name": "data is gone: the claim links/links was deleted",
@@ -90,4 +91,4 @@ def test_a_save_without_a_change_accepts_a_loss(project, watch):
     assert "UNHEALTHY" in watch.result()
     (project.folder / CHANGES["auth-annotation"][0][0]).touch()
     assert "healthy in" in watch.result()
-    watch.until("not counted: shop.acme.test/admin/ no longer asks for a login", 5)
+    watch.until("not counted: pi1: page https://shop.acme.test/admin/ gave status 401", 5)

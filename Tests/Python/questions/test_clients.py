@@ -178,6 +178,18 @@ def test_vault_says_what_a_role_may_do(machine):
     assert grants("transit/decrypt/*") == ["read transit/decrypt/card"]
 
 
+def test_vault_says_who_may_change_vault_itself(machine):
+    def grants(*patterns):
+        policy = "\n".join(f'path "{one}" {{ capabilities = ["update"] }}' for one in patterns)
+        machine.run(test_vault.LOGIN + "bao policy write app -", policy)
+        return machine.ask(vault=test_vault.ADDRESS)["role auth/approle/role/app"]["grants"]
+
+    test_vault.start(machine, "bao")
+    machine.run(f"{test_vault.LOGIN} bao auth enable approle; bao write auth/approle/role/app token_policies=app")
+    assert grants("auth/token/renew-self", "auth/token/create", "sys/leases/revoke") == []
+    assert grants("sys/policy/*", "sys/mounts/+") == ["update sys/mounts/+", "update sys/policy/*"]
+
+
 def test_vault_says_which_paths_give_a_secret_and_who_may_log_in(machine):
     test_vault.start(machine, "bao")
     machine.run(f"""{test_vault.LOGIN} bao secrets enable -path=kv kv-v2; bao auth enable kubernetes

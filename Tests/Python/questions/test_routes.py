@@ -38,6 +38,11 @@ def router(rule, *middlewares, service="links", **more):
     return {"rule": rule, "middlewares": middlewares, "service": service, "entryPoints": ["websecure"]} | more
 
 
+def pod(name, image, ports=(), **spec):
+    return name, {"containers": [{"image": image, "ports": ports}], **spec}
+
+
+PODS = {"127.0.0.1": pod("links", "links:1"), "127.0.0.2": pod("shop", "web:1"), "127.0.0.3": pod("notice", "web:1")}
 API = "Host(`go.test`) && PathPrefix(`/api/`)"
 BASE = {
     "api": router(API, "home", priority=100),
@@ -54,22 +59,36 @@ def proxy(tmp_path_factory, conda):
     shutil.copy(conda("traefik=3.7.1") / "traefik", machine.root / "opt")
     machine.run("mkdir -p /srv/routes /srv/www/api ~/.kube; touch ~/.kube/config")
     machine.run("install /dev/stdin /usr/local/kubectl", KUBECTL)
-    slices = [
-        {
-            "metadata": {"namespace": "apps", "labels": {"kubernetes.io/service-name": name}},
-            "endpoints": [{"addresses": [address]}],
-            "ports": [{"port": 40000}],
-        }
-        for name, address in SERVERS.items()
-    ]
-    machine.run("cat >/srv/endpointslices.json", json.dumps({"items": slices}))
     machine.serve("cd /srv/www; exec python3 -m http.server 40000", until="curl -s localhost:40000")
     machine.serve(TRAEFIK, until="curl -s localhost:18080")
     yield machine
     machine.close()
 
 
-def deploy(proxy, routers, middlewares=None):
+def give_cluster(proxy, pods, specs):
+    """`pods` has the name and the spec of the pod at each address, and `specs` those of some Services."""
+
+    def named(name, **more):
+        return {"namespace": "apps", "name": name, **more}
+
+    objects = {
+        "pods": [{"metadata": named(name), "spec": spec} for name, spec in pods.values()],
+        "services": [{"metadata": named(name), "spec": spec} for name, spec in specs.items()],
+        "endpointslices": [
+            {
+                "metadata": named(name, labels={"kubernetes.io/service-name": name}),
+                "endpoints": [{"addresses": [address], "targetRef": {"name": pods[address][0]}}],
+                "ports": [{"port": 40000}],
+            }
+            for name, address in SERVERS.items()
+        ],
+    }
+    for kind, items in objects.items():
+        proxy.run(f"cat >/srv/{kind}.json", json.dumps({"items": items}))
+
+
+def deploy(proxy, routers, middlewares=None, pods=None, services=None):
+    give_cluster(proxy, PODS | (pods or {}), services or {})
     version = f"version-{next(VERSIONS)}"
     settings = {
         "routers": {name: one for name, one in routers.items() if one},
@@ -91,9 +110,15 @@ def chosen(proxy):
 
 
 def lost_guards(proxy):
-    routes = {name: one for name, one in proxy.ask().items() if one["kind"] == "route"}
+    routes = {name: one for name, one in proxy.ask().items() if one.get("earlierGuards")}
     lost = {name: sorted(set(one["earlierGuards"]) - set(one["grants"])) for name, one in routes.items()}
     return {name.removeprefix("route "): guards for name, guards in lost.items() if guards}
+
+
+def differences(proxy):
+    """The ways that fail otherwise than by a lost guard; a warning has a question mark."""
+    found = (one for one in proxy.ask().values() if one.get("difference"))
+    return [f"{one['name']} {one['difference']}" + "?" * (not one["matters"]) for one in found]
 
 
 HARMFUL = {
@@ -145,12 +170,88 @@ def test_a_stand_in_is_missed_however_it_is_lost(proxy, chosen, name):
 def test_a_harmless_change_loses_no_guard(proxy, chosen, name):
     proxy.chosen = chosen
     deploy(proxy, BASE | HARMLESS[name])
-    assert lost_guards(proxy) == {}
+    assert lost_guards(proxy) == {} and differences(proxy) == []
+
+
+@pytest.mark.parametrize(
+    ("routers", "pods", "found"),
+    [
+        ({"new": router("Host(`shop.test`)", service="notice")}, {}, "has equal routes to apps/notice and apps/shop"),
+        ({"shop": router("Host(`shop.test`)", service="notice")}, {}, "now goes to apps/notice, and went to apps/shop"),
+        ({}, {"127.0.0.2": pod("store", "other:1")}, "now goes to apps/store, and went to apps/shop"),
+        ({}, {"127.0.0.2": pod("store", "web:2")}, None),
+        ({"new": router("Host(`go.test`) && PathRegexp(`/.+`)", service="links-again")}, {}, None),
+    ],
+    ids=["equal routes", "another Service", "another workload", "renamed", "equal routes to one app"],
+)
+def test_a_request_must_keep_its_app(proxy, chosen, routers, pods, found):
+    proxy.chosen = chosen
+    deploy(proxy, BASE | routers, pods=pods)
+    assert [one.partition(", so ")[0] for one in differences(proxy)[:1]] == (
+        [f"route https://shop.test/ {found}"] if found else []
+    )
+
+
+def test_a_new_host_may_leave_a_route_for_any_host(proxy):
+    proxy.chosen = None
+    rest = {"rest": router("PathPrefix(`/`)", service="notice", priority=1)}
+    deploy(proxy, rest)
+    proxy.ask()
+    deploy(proxy, rest | {"shop": BASE["shop"]})
+    assert differences(proxy) == []
+
+
+NODE_PORT = {"type": "NodePort", "ports": [{"port": 80, "nodePort": 30080}]}
+BALANCER = NODE_PORT | {"type": "LoadBalancer"}
+
+
+@pytest.mark.parametrize(
+    ("cluster", "way"),
+    [
+        ({"services": {"links-again": NODE_PORT}}, "node port for port 80 of apps/links-again"),
+        ({"services": {"links": BALANCER}}, "load balancer for port 80 of apps/links"),
+        ({"pods": {"127.0.0.1": pod("links", "links:1", hostNetwork=True)}}, "host port 40000 of apps/links"),
+        (
+            {"pods": {"127.0.0.1": pod("links", "links:1", [{"containerPort": 40000, "hostPort": 81}])}},
+            "host port 81 of apps/links",
+        ),
+        ({"pods": {"127.0.0.1": pod("links", "links:1", [{"containerPort": 22, "hostPort": 2222}])}}, None),
+        ({"services": {"notice": NODE_PORT}}, None),
+    ],
+)
+def test_a_new_port_must_not_serve_a_guarded_page(proxy, chosen, cluster, way):
+    proxy.chosen = chosen
+    deploy(proxy, BASE, **cluster)
+    assert differences(proxy) == ([f"{way} serves https://go.test/api/ without {HOME}"] if way else [])
+
+
+def test_a_port_of_the_base_may_stay_and_excuses_no_route(proxy):
+    proxy.chosen = None
+    deploy(proxy, BASE, services={"links": NODE_PORT})
+    assert differences(proxy) == []
+    deploy(proxy, BASE | HARMFUL["another host"][0], services={"links": BALANCER})
+    assert differences(proxy) == [] and lost_guards(proxy) == {"https://new.test/api/": [HOME]}
+
+
+@pytest.mark.parametrize(
+    ("entries", "found"),
+    [
+        (["127.0.0.0/8", "::/0"], "::/0, unlike in the base"),
+        (["0.0.0.0/1", "128.0.0.0/1"], "0.0.0.0/1, 128.0.0.0/1, unlike in the base"),
+        (["127.0.0.0/8", "10.0.0.0/8", "9.9.9.9"], "10.0.0.0/8, 9.9.9.9/32, unlike in the base?"),
+        (["127.0.0.0/9", "127.128.0.0/9"], None),
+        (["127.0.0.1"], None),
+    ],
+)
+def test_a_list_of_addresses_counts_by_what_it_lets_in(proxy, chosen, entries, found):
+    proxy.chosen = chosen
+    deploy(proxy, BASE, {"office": {"ipAllowList": {"sourceRange": entries}}})
+    assert differences(proxy) == ([f"route https://shop.test/admin now lets in {found}"] if found else [])
 
 
 def test_an_edited_middleware_counts_by_what_it_does(proxy, chosen):
     proxy.chosen = chosen
-    edited = {"both": {"chain": {"middlewares": ["home"]}}, "office": {"ipAllowList": {"sourceRange": ["0.0.0.0/0"]}}}
+    edited = {"both": {"chain": {"middlewares": ["home"]}}, "office": MIDDLEWARES["routed"]}
     # A real guard takes the place of its stand-in, and another one gets a new name.
     kept = {"home": MIDDLEWARES["admins"], "staff": MIDDLEWARES["admins"]}
     deploy(proxy, BASE | {"admin": BASE["admin"] | {"middlewares": ["staff", "office"]}}, edited | kept)

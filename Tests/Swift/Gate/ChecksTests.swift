@@ -96,6 +96,27 @@ struct ChecksTests {
         #expect(try lacking(with: Verdict.ChangeVariant.allCases) == 0)
     }
 
+    @Test(arguments: [("[Apply]", false), ("[drills]", true)])
+    func `the checks of one app are too few for a bad night, and the advice gets all`(
+        policy: String, isEnough: Bool
+    )
+        throws
+    {
+        let configuration = try Self.configuration("{lab: {vault: [Apply]}}\nbadNightMustPass: \(policy)")
+        let fast = Self.passed("Apply") {
+            $0.change = .init()
+            $0.change?.onlyApps = ["shop"]
+        }
+        let variants = Verdict.ChangeVariant.allCases.map {
+            Self.passed("Apply", as: ChangeCase(variant: $0))
+        }
+        let decision = try decide(Self.play, by: configuration, checks: [fast] + variants)
+        let advice = NextSteps.lines(for: decision, under: configuration, digest: nil, base: "c0ffee")
+        #expect(decision.drills.first { $0.drill == "Apply" }?.missing.isEmpty == isEnough)
+        #expect(
+            advice.contains { $0.hasSuffix("apply --base c0ffee --profile lab --bad-night") } == !isEnough)
+    }
+
     @Test(arguments: [(true, false), (false, false), (true, true)])
     func `a change that leaves each image as it was needs no other run`(changesNothing: Bool, isAsked: Bool)
         throws

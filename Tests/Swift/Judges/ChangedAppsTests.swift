@@ -54,6 +54,17 @@ struct ChangedAppsTests {
         #expect(try await (apps(users: users) != nil) == isOfOneApp)
     }
 
+    @Test(arguments: [
+        ("Service links/links", "spec.ports[0].port", false),
+        ("Ingress links/links", "spec.rules[0].host", false),
+        ("Service links/links", "metadata.labels.team", true),
+    ])
+    func `the way to an app is what other namespaces use`(object: String, field: String, isOfOneApp: Bool)
+        async throws
+    {
+        #expect(try await (apps(after: { $0.set(field, to: "1", in: object) }) != nil) == isOfOneApp)
+    }
+
     @Test func `an init container counts if it changes, or may read a changed setting`() async throws {
         let add: (inout LabSurvey) -> Void = {
             $0.set("spec.template.spec.initContainers[wait].image", to: "1", in: "Deployment links/links")
@@ -90,7 +101,7 @@ struct ChangedAppsTests {
         async throws
     {
         let change = try #require(try await ReplayTests.record("charts-ok-tag").change)
-        let (apps, base) = (try #require(change.apps), try #require(change.savedBefore))
+        let (apps, base) = (try #require(change.plan.apps), try #require(change.savedBefore))
         let (ofLinks, ofShop) = (base.jobs[0].id, base.jobs[1].id)
         func leftOut(_ edit: (inout SavedData.Part) -> Void) -> [String] {
             var saved = base
@@ -109,7 +120,7 @@ struct ChangedAppsTests {
             "Only objects of links have changed, so no machine was rebooted, and shop/shop-backup did not run again."
         #expect(verdict.notes?.contains(note) == true)
         #expect(verdict.checks?.map(\.name).filter(["new pods", "reboot"].contains) == ["new pods"])
-        #expect(verdict.warnings == nil)
+        #expect(verdict.warnings == nil && verdict.change?.onlyApps == ["links"])
     }
 }
 

@@ -63,6 +63,18 @@ struct ServicesCheckTests {
         #expect(found.result == .passed && found.warnings == nil, "\(found.reason)")
     }
 
+    @Test(
+        arguments: [(.stopped, .failed), (.unstarted, .failed), (nil, .passed)]
+            as [(ServiceStatus.State?, Verdict.Result)])
+    func `a container that ran must run or be removed, whatever its restart policy`(
+        state: ServiceStatus.State?, result: Verdict.Result
+    ) async throws {
+        let label = "office: container worker"
+        let found = try await verdict(
+            .init(label: label, state: .runs), state.map { .init(label: label, state: $0) })
+        #expect(found.result == result, "\(found.reason)")
+    }
+
     @Test func `a service that is only enabled warns, and must run after the boot`() async throws {
         let starts = try await verdict(nil, Self.worker(.unstarted), booted: Self.worker(.runs))
         #expect(

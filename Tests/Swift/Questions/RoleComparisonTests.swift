@@ -37,6 +37,23 @@ struct RoleComparisonTests {
 
     @Test(
         arguments: [
+            ([], "update sys/policy/*", true), ([], "delete sys/mounts/kv", true),
+            (["update auth/+/role/app-*"], "update auth/kubernetes/role/*", true),
+            (["update sys/mounts/+"], "update sys/mounts/*", true), ([], "read sys/mounts", false),
+            (["update sys/*"], "update sys/policy/*", false),
+            (["update auth/+/role/*"], "update auth/kubernetes/role/wiki", false),
+        ] as [(Set<String>, String, Bool)])
+    func `a new right to change Vault itself fails, unless a pattern has given it before`(
+        old: Set<String>, grant: String, fails: Bool
+    ) {
+        let paths = Set(old.map { VaultRight($0).path } + ["sys/*"])
+        let base = BaseAnswers(round([Self.role("ci", old)], paths: paths))
+        let now = round([Self.role("ci", old.union([grant]))], paths: paths.union([VaultRight(grant).path]))
+        #expect(AnswerComparison(of: now, with: base).differences.contains(where: \.isFailure) == fails)
+    }
+
+    @Test(
+        arguments: [
             ("read kv/data/erp", .opened), ("update kv/data/shop", .opened),
             ("delete kv/metadata/erp", .opened), ("read kv/metadata/erp", .warning),
             ("list kv/data/erp", .warning), ("read kv/data/new", .listed),

@@ -47,26 +47,57 @@ extension ProfileChange {
         }
     }
 
-    /// A probe that fails gets three tries, as from the kubelet, and more while its container may still be starting.
-    package func trial(of probe: WorkloadReading.Probe, on place: String?, in sandbox: Sandbox) async throws
-        -> WorkloadRecord.Trial
+    /// Reads what would not work in production, and compares it with an earlier reading.
+    package func hazards(since base: WorkloadRecord.Hazards?, on place: String?, in sandbox: Sandbox)
+        async throws
+        -> WorkloadRecord.Hazards
     {
+        let command = Python.command(running: Python.Components.hazards, importing: ["workloads"])
+        let arguments = [before.gitOps == nil ? "own" : "built-in", base?.state ?? "null"]
+        let printed = try await before.testbed(in: sandbox)
+            .output(of: command + arguments, on: place, timeout: .seconds(60))
+        return try JSONDecoder().decode(WorkloadRecord.Hazards.self, from: Data(printed.utf8))
+    }
+
+    /// Tries some probes at once; one replica stands for the others.
+    ///
+    /// - Parameter isPatient: Whether a probe that fails gets three tries, as from the kubelet, and more while its
+    ///   container may still be starting.
+    package func trials(
+        of probes: [WorkloadReading.Probe], on place: String?, in sandbox: Sandbox, isPatient: Bool = true
+    ) async throws -> [WorkloadRecord.Trial] {
         let testbed = try before.testbed(in: sandbox)
-        let timeToStart = Duration.seconds(probe.secondsToStart)
-        let deadline = ContinuousClock.now + min(timeToStart, settling)
-        var tries = 0
-        while true {
-            let trial = try await testbed.send(probe, from: place)
-            tries += 1
-            guard trial.hasFailed, tries < 3 || .now < deadline else { return trial }
-            try await Task.sleep(for: .seconds(1))
+        var names: Set<String> = []
+        return try await withThrowingTaskGroup(of: WorkloadRecord.Trial.self) { group in
+            for probe in probes where names.insert(probe.name).inserted {
+                let deadline = ContinuousClock.now + min(.seconds(probe.secondsToStart), settling)
+                group.addTask {
+                    try await testbed.send(probe, from: place, until: isPatient ? deadline : nil)
+                }
+            }
+            return try await group.reduce(into: []) { $0.append($1) }.sorted { $0.name < $1.name }
         }
     }
 }
 
 extension Testbed {
+    /// Repeats a probe that fails until a deadline, and at least three times; without one, it is sent once.
+    fileprivate func send(
+        _ probe: WorkloadReading.Probe, from place: String?, until deadline: ContinuousClock.Instant?
+    )
+        async throws -> WorkloadRecord.Trial
+    {
+        var tries = 0
+        while true {
+            let trial = try await send(probe, from: place)
+            tries += 1
+            guard trial.hasFailed, let deadline, tries < 3 || .now < deadline else { return trial }
+            try await Task.sleep(for: .seconds(1))
+        }
+    }
+
     /// The timeout is longer than the kubelet's, since a lab says nothing about how fast production is.
-    fileprivate func send(_ probe: WorkloadReading.Probe, from place: String?) async throws
+    private func send(_ probe: WorkloadReading.Probe, from place: String?) async throws
         -> WorkloadRecord.Trial
     {
         let seconds = probe.timeout + 10

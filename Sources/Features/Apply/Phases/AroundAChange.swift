@@ -145,32 +145,3 @@ struct RunJobs: Phase {
         }
     }
 }
-
-/// Makes the last check of a changed lab, which is a reboot if the change requires one.
-///
-/// Without a reboot, the lab is surveyed again if it may have changed since the last survey, for example because
-/// scheduled jobs have run.
-struct RebootOrSurvey: Phase {
-    let cause = Verdict.Cause.survey
-    let change: ProfileChange
-
-    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        let wasSurveyedAfterChange = record.survey?.readings.isEmpty == false
-        guard wasSurveyedAfterChange else { return }
-        let hasAppliedNothing = record.change?.appliesNothing == true
-        if let deployments = record.change?.apps?.deployments {
-            let phases = deployments.isEmpty ? [] : [ReplacePods(change: change, deployments: deployments)]
-            try await lab.run(phases, filling: &record)
-        } else if !hasAppliedNothing {
-            try await Reboot(timeout: change.settling).run(in: lab, &record)
-        }
-        let hasRunJobs = record.change?.savedAfter?.jobs.isEmpty == false
-        let mayHaveChangedSinceSurvey = record.crashes.didWait || hasRunJobs
-        if record.rebooted != nil {
-            // New SSH settings may take effect only at boot.
-            try await LogIn(change: change).run(in: lab, &record)
-        } else if mayHaveChangedSinceSurvey, !record.hasRestarted {
-            try await Survey(settling: change.settling).run(in: lab, &record)
-        }
-    }
-}

@@ -3,7 +3,7 @@ import Evidence
 import Judges
 import Surveys
 
-/// Reads the workloads of a cluster before a change.
+/// Reads the workloads of a cluster before a change, and tries their probes.
 struct ReadWorkloads: Phase {
     let cause = Verdict.Cause.start
     let change: ProfileChange
@@ -11,9 +11,14 @@ struct ReadWorkloads: Phase {
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard record.survey?.before.items(.node).isEmpty == false else { return }
         try await record.doubtOnError(.answers, "the base's workloads could not be read") { record in
-            let reading = try await change.workloads(in: lab.system.sandbox)
-            record.change?.workloads = WorkloadRecord(
-                before: reading.workloads, oldContainers: reading.containers)
+            let sandbox = lab.system.sandbox
+            let reading = try await change.workloads(in: sandbox)
+            async let hazards = change.hazards(since: nil, on: reading.place, in: sandbox)
+            var workloads = WorkloadRecord(before: reading.workloads, oldContainers: reading.containers)
+            workloads.trialsOfBase = try await change.trials(
+                of: reading.probes, on: reading.place, in: sandbox, isPatient: false)
+            workloads.hazards = try await hazards
+            record.change?.workloads = workloads
         }
     }
 }
@@ -22,6 +27,8 @@ struct ReadWorkloads: Phase {
 struct TryWorkloads: Phase {
     let cause = Verdict.Cause.answers
     let change: ProfileChange
+    /// A restart also renews containers that the change has not touched.
+    var isAfterRestart = false
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard var workloads = record.change?.workloads else { return }
@@ -30,13 +37,16 @@ struct TryWorkloads: Phase {
             let began = lab.now
             let reading = try await change.workloads(in: sandbox)
             workloads.after = reading.workloads
-            // One replica stands for the others, and for those that replace it.
-            var names = Set(workloads.trials.map(\.name))
-            for probe in reading.probes
-            where !workloads.oldContainers.contains(probe.container) && names.insert(probe.name).inserted {
-                workloads.trials.append(try await change.trial(of: probe, on: reading.place, in: sandbox))
+            // The variants of a bad night begin with a lab that has the change.
+            if !isAfterRestart, record.draft.badNight == nil {
+                workloads.hazards = try await change.hazards(
+                    since: workloads.hazards, on: reading.place, in: sandbox)
             }
-            workloads.hasUntriedProbes = reading.probes.contains { !names.contains($0.name) }
+            let settled = workloads.trials.map(\.name) + (isAfterRestart ? workloads.probesBrokenInBase : [])
+            let open = reading.probes.filter { !settled.contains($0.name) }
+            let new = open.filter { !workloads.oldContainers.contains($0.container) }
+            workloads.trials += try await change.trials(of: new, on: reading.place, in: sandbox)
+            workloads.hasUntriedProbes = !Set(open.map(\.name)).isSubset(of: new.map(\.name))
             workloads.wait = lab.wait(since: began)
             record.change?.workloads = workloads
         }

@@ -114,6 +114,8 @@ extension Verdict {
         package var appliesNothing: Bool?
         /// True if only source has changed, and every image is the same; otherwise absent.
         package var changesNothing: Bool?
+        /// The namespaces to which the checks were limited; absent if the change has got all checks.
+        package var onlyApps: [String]?
         /// Absent if the change has replaced no image.
         package var images: [Image]?
         /// For each plan that changes DNS, the digest of those changes; absent if there is no such plan.

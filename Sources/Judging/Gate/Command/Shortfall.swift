@@ -32,6 +32,8 @@ package struct Shortfall {
     package var base: String { promotion.lab.changed.base }
     /// The project's top folder.
     package var project: String { promotion.lab.project.repository.path }
+    /// Whether the policy refuses the verdict of a change that has got only the checks of one app.
+    package var needsAllChecks: Bool { promotion.applicable.configuration.policy.badNightOfApplyMustPass }
     /// Whether the project signs its evidence, which is so if it has a trusted key.
     package var isSigned: Bool { !promotion.applicable.keys.isEmpty }
 

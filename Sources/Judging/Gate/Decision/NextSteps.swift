@@ -48,14 +48,17 @@ enum NextSteps {
         let toRun = decision.drills(needing: [.drill, .signedDrill])
         for profile in Set(toRun.map(\.profile)).sorted() {
             let drills = toRun.filter { $0.profile == profile }
-            lines += applyCommands(for: drills.filter(\.isApply), in: profile, base: base)
+            lines += applyCommands(
+                for: drills.filter(\.isApply), in: profile, base: base, under: configuration.policy)
             lines += drillCommands(for: drills.filter { !$0.isApply }, in: profile, under: configuration)
         }
         return lines
     }
 
     /// Cases with the same `--after DRILL` share one command, and so do all cases without `--after`.
-    private static func applyCommands(for checks: [RequiredRun], in profile: String, base: String)
+    private static func applyCommands(
+        for checks: [RequiredRun], in profile: String, base: String, under policy: Policy
+    )
         -> [String]
     {
         let changeCases = checks.flatMap { $0.cases(needing: [.drill, .signedDrill]) }.map(\.changeCase)
@@ -64,7 +67,10 @@ enum NextSteps {
             var line = "commit everything, then: drillctl apply --base \(base) --profile \(profile)"
             if let afterDrill { line += " --after \(afterDrill)" }
             let casesOfCommand = changeCases.filter { $0.afterDrill == afterDrill }
-            let needsBadNight = casesOfCommand.contains { $0.variant != nil }
+            // Only with this option does the plain case get all checks.
+            let needsBadNight = casesOfCommand.contains {
+                $0.variant != nil || ($0 == .plain && policy.badNightOfApplyMustPass)
+            }
             if needsBadNight { line += " --bad-night" }
             return line
         }

@@ -9,7 +9,10 @@ extension PromotionGate {
     func casesOfApply(in profile: String, judgedBy judgeCase: (ChangeCase) -> RequiredRun.Case)
         -> [RequiredRun.Case]
     {
-        let plain = judgeCase(.plain)
+        var plain = judgeCase(.plain)
+        if plain.obstacles.isEmpty, let obstacle = lackOfChecks(in: plain.applied) {
+            plain.obstacles = [obstacle]
+        }
         let harmfulRuns = harmfulRunsOnRestoredData(in: profile)
         let otherCases = casesRequiredByPolicy(after: plain) + harmfulRuns.map(\.changeCase)
         var cases = [plain]
@@ -23,6 +26,15 @@ extension PromotionGate {
             cases.append(judged)
         }
         return cases
+    }
+
+    /// The variants run no job on the changed code, so under their policy the plain case must have run each.
+    private func lackOfChecks(in verdict: ProvenVerdict?) -> Obstacle? {
+        guard configuration.policy.badNightOfApplyMustPass, let verdict, let apps = verdict.change?.onlyApps
+        else { return nil }
+        return .drill(
+            "run \(verdict.run) has checked only \(apps.inWords), but `badNightMustPass` asks for the reboot and all jobs"
+        )
     }
 
     private static func reasonToRepeat(_ harmful: ProvenVerdict) -> Obstacle {

@@ -26,6 +26,12 @@ struct BackupCheck {
         /// If the backup of `shop` no longer works, the text is `backup of shop`. The entry `shop` alone would only allow
         /// the data in `shop` to differ.
         var entry: String { kind == .endedBackup ? "backup of \(what)" : what }
+        /// The entry from the time when each job that leaves a file was called a backup.
+        var olderEntry: String?
+
+        func entries(among declared: Declarations) -> [String] {
+            [entry, olderEntry].compactMap(\.self).flatMap(declared.matching)
+        }
     }
 
     /// The jobs and the data that they saved, before the change or the fault.
@@ -49,16 +55,42 @@ struct BackupCheck {
         var failedBackups: [Gap] = []
         var brokenJobs: [Gap] = []
         for old in before.jobs where !reportedJobs.contains(old.id) {
-            guard let failure = successor(of: old)?.failure else { continue }
+            guard let failure = successor(of: old)?.failure else {
+                failedBackups += [missingCopy(of: old)].compactMap(\.self)
+                continue
+            }
             let words = "fails now: \(failure)"
-            if old.leavesCopy {
-                // A job that used to write a copy of something is taken for a backup.
+            if mayBeBackup(old) {
                 failedBackups.append(Gap(what: "job \(old.name)", words: words))
             } else if old.failure == nil {
-                brokenJobs.append(Gap(kind: .brokenJob, what: old.label(as: "job"), words: words))
+                brokenJobs.append(
+                    Gap(
+                        kind: .brokenJob, what: old.label(as: "job"), words: words,
+                        olderEntry: "backup of job \(old.name)"))
             }
         }
         return dataGaps + failedBackups + rareBackups + brokenJobs
+    }
+
+    /// Whether a job has left a copy, and either has saved some data or may have saved data that cannot be watched.
+    private func mayBeBackup(_ job: SavedData.Job) -> Bool {
+        job.leavesCopy
+            && before.parts.contains { part in
+                let mayBeItsData = !part.isWatched && !kept.data.ids.isDisjoint(with: part.unsaved)
+                return part.jobs.contains(job.id) || part.likelyJob == job.id || mayBeItsData
+            }
+    }
+
+    /// A job may still read all its data, and keep only some of its copies; it is not known which data those have.
+    private func missingCopy(of old: SavedData.Job) -> Gap? {
+        guard let earlier = old.output, let left = successor(of: old)?.output?.copiesLeft(of: earlier) else {
+            return nil
+        }
+        let saved = after.parts.filter { $0.savers?.contains(successor(of: old)?.id ?? "") == true }.map(
+            \.label)
+        guard left.now < saved.count else { return nil }
+        let words = "leaves only \(left.now) of its \(left.before) copies, although it reads \(saved.inWords)"
+        return Gap(what: "job \(old.name)", words: words)
     }
 
     /// The warnings that concern old data come first.
@@ -261,7 +293,8 @@ struct BackupCheck {
     private func reasonForNotSaving(_ old: SavedData.Job) -> String {
         guard let new = successor(of: old) else { return "is no longer scheduled" }
         if let failure = new.failure { return "\(new.verb): \(failure)" }
-        return new.leavesCopy ? "succeeds without reading it" : "leaves no copy"
+        if new.leavesCopy { return "succeeds without reading it" }
+        return old.output.flatMap { new.output?.reasonForNoCopy(unlike: $0) } ?? "leaves no copy"
     }
 }
 

@@ -6,12 +6,11 @@ import Surveys
 enum BootCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         var result = CheckResult(
-            name: judged.isChange ? "reboot" : "restart after the recovery",
+            name: judged.record.change?.plan.nameOfLastCheck ?? "restart after the recovery",
             objections: objections(to: judged, filling: &verdict), isEnforced: judged.isEnforced)
-        if let change = judged.record.change, let apps = change.apps {
-            result.name = "new pods"
+        if let change = judged.record.change {
             result.success = change.renewed.map { "the lab is healthy after a restart of \($0.inWords)" }
-            verdict.note(whatWasLeftOut(of: change, for: apps))
+            if let note = change.plan.note(onJobsOf: change.savedBefore) { verdict.note(note) }
         }
         guard let rebootedMachines = judged.record.rebooted?.inWords else { return result }
         if judged.isChange {
@@ -21,12 +20,6 @@ enum BootCheck: Check {
             result.success = "all checks still pass after a reboot of \(rebootedMachines)"
         }
         return result
-    }
-
-    private static func whatWasLeftOut(of change: ChangeRecord, for apps: ChangedApps) -> String {
-        let jobs = change.unaffectedJobs.map(\.name)
-        let ofJobs = jobs.isEmpty ? "" : ", and \(jobs.inWords) did not run again"
-        return "Only objects of \(apps.namespaces.inWords) have changed, so no machine was rebooted\(ofJobs)."
     }
 
     private static func objections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection] {

@@ -78,6 +78,7 @@ struct ChangeCheck {
         report.planDigests = record.draft.change?.planDigests
         report.changesNothing = change.changesNothing
         report.images = change.images
+        report.onlyApps = change.plan.apps?.namespaces
         let ofLab = summary?.effects ?? []
         let losses = ofLab.prefix { [.lost, .notSeen, .declared].contains($0.kind) }
         report.effects =

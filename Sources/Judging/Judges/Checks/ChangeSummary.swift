@@ -67,7 +67,7 @@ struct ChangeSummary {
     }
 
     /// The problems with backups and jobs that no entry of `--may-differ` allows.
-    var gaps: [BackupCheck.Gap] { backups?.gaps.filter { allowed.matching($0.entry).isEmpty } ?? [] }
+    var gaps: [BackupCheck.Gap] { backups?.gaps.filter { $0.entries(among: allowed).isEmpty } ?? [] }
 
     var success: String {
         if findings.isEmpty {
@@ -81,7 +81,7 @@ struct ChangeSummary {
 
     var effects: [Verdict.ChangeReport.Effect] {
         let ofBackups = (backups?.gaps ?? []).map { gap in
-            let isDeclared = !allowed.matching(gap.entry).isEmpty
+            let isDeclared = !gap.entries(among: allowed).isEmpty
             return Verdict.ChangeReport.Effect(isDeclared ? .declared : .lost, gap.what, gap.words)
         }
         let failedProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }

@@ -18,7 +18,7 @@ enum JobsCheck: Check {
             for warning in warnings { verdict.warn(warning) }
         }
         let problems = comparison.gaps + comparison.unreadSchedules
-        let usedEntriesOfMayDiffer: [String] = problems.flatMap { allowed.matching($0.entry) }
+        let usedEntriesOfMayDiffer: [String] = problems.flatMap { $0.entries(among: allowed) }
         return CheckResult(
             name: judged.isChange ? "backups" : "scheduled jobs after the recovery",
             objections: objections, success: comparison.success,
@@ -28,8 +28,8 @@ enum JobsCheck: Check {
     private static func objectionsToProblems(
         in backups: BackupCheck, except allowed: Declarations, isChange: Bool
     ) -> [Objection] {
-        let gaps = backups.gaps.filter { allowed.matching($0.entry).isEmpty }
-        let unreadSchedules = backups.unreadSchedules.filter { allowed.matching($0.entry).isEmpty }
+        let gaps = backups.gaps.filter { $0.entries(among: allowed).isEmpty }
+        let unreadSchedules = backups.unreadSchedules.filter { $0.entries(among: allowed).isEmpty }
         let doubts = unreadSchedules.map(objection(toUnreadSchedule:))
         guard let failure = objection(toGaps: gaps, isChange: isChange) else { return doubts }
         return [failure] + doubts

@@ -5,7 +5,7 @@ import Surveys
 
 /// Checks that each service runs which ran before, or which the change or the recovery has started or enabled.
 ///
-/// It needs no probe. A program may end well by itself, and a change may stop a service if it also disables it.
+/// It needs no probe. A program may end well by itself, and a change may stop a unit that it disables.
 enum ServicesCheck: Check {
     /// A service that does not run, although it should.
     private struct Finding {
@@ -56,10 +56,11 @@ enum ServicesCheck: Check {
         let shown = failures.filter { $0.isAfterBoot == first.isAfterBoot }
         let isChange = record.change != nil
         let entries = shown.map(\.service.label).asMayDifferOptions
+        let retire = first.service.isContainer ? "remove the container" : "stop and disable the service"
         let next =
             isChange
-            ? "Correct the change, or let it stop and disable the service. If only the lab cannot run it, add \(entries)"
-            : "Correct the section, or let it stop and disable the service."
+            ? "Correct the change, or let it \(retire). If only the lab cannot run it, add \(entries)"
+            : "Correct the section, or let it \(retire)."
         let objection = Objection.failed(
             isChange ? .check : .health, Explanation(shown.map(\.sentence), next: next),
             withoutOutput: "a service does not run")
@@ -95,6 +96,10 @@ enum ServicesCheck: Check {
         let isNewlyEnabled = now.isEnabled && before?.isEnabled != true
         let mustRun = isNewlyEnabled || (now.isEnabled && ran)
         let isRestarted = now.wasStarted && !isAfterBoot
+        // A restart policy does not say whether a container is still wanted. One that is not gets removed.
+        if now.isContainer, ran, !isAfterBoot, [.stopped, .unstarted].contains(now.state) {
+            return Finding(service: now, words: "was stopped, and was neither started again nor removed")
+        }
         switch now.state {
         case .runs, .starting, .idle:
             return nil

@@ -3,7 +3,7 @@ import DrillManifest
 import Evidence
 import Surveys
 
-/// Finds what would break a changed workload later: a probe that kills it, or a lease that ends.
+/// Finds what would break a changed workload later: a probe that kills it, a lease that ends, or production itself.
 struct WorkloadCheck: Check {
     private struct Finding {
         /// The entry of `--may-differ` that allows it.
@@ -27,7 +27,8 @@ struct WorkloadCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let check = WorkloadCheck(judged.record) else { return CheckResult() }
         for warning in check.warnings { verdict.warn(warning) }
-        let findings = check.failedProbes + check.endingLeases
+        if let note = check.noteOnUntriedProbes { verdict.noteOnce(note) }
+        let findings = check.failedProbes + check.endingLeases + check.hazards(areRefused: true)
         for finding in findings {
             let kind: Verdict.ChangeReport.Effect.Kind = check.isDeclared(finding) ? .declared : .lost
             verdict.change?.insert(.init(kind, finding.label, finding.detail))
@@ -73,6 +74,18 @@ struct WorkloadCheck: Check {
         }
     }
 
+    private func hazards(areRefused: Bool) -> [Finding] {
+        (workloads.hazards?.new ?? []).filter { $0.isRefused == areRefused }.map {
+            Finding(label: "kubernetes: \($0.label)", detail: $0.detail)
+        }
+    }
+
+    private var noteOnUntriedProbes: String? {
+        let untried = workloads.probesBrokenInBase.filter { !workloads.trials.map(\.name).contains($0) }
+        guard !untried.isEmpty else { return nil }
+        return "These fail or cannot be sent even without the change, and were not tried: \(untried.inWords)."
+    }
+
     private func newLeases(readOnce: Bool) -> [(workload: String, secret: String)] {
         after.flatMap { workload in
             let known = earlier(workload)?.leasesWithoutRestart ?? []
@@ -82,17 +95,16 @@ struct WorkloadCheck: Check {
     }
 
     private var failure: Objection? {
-        let probes = failedProbes.filter { !isDeclared($0) }
-        let leases = endingLeases.filter { !isDeclared($0) }
-        let findings = probes + leases
+        let certain = (endingLeases + hazards(areRefused: true)).filter { !isDeclared($0) }
+        let findings = failedProbes.filter { !isDeclared($0) } + certain
         guard !findings.isEmpty else { return nil }
         let entries = findings.map(\.label).distinct.asMayDifferOptions
         return .failed(
             .answers,
             Explanation(
                 findings.map(\.sentence),
-                next: "Correct the change. Only if production differs from the lab in this, add \(entries)"),
-            after: leases.isEmpty ? workloads.wait : nil)
+                next: "Correct the change. Only if production differs in this, add \(entries)"),
+            after: certain.isEmpty ? workloads.wait : nil)
     }
 
     private var doubt: Objection? {
@@ -112,7 +124,7 @@ struct WorkloadCheck: Check {
                 old?.template == workload.template && old?.contestedClaims == workload.contestedClaims
             return !workload.contestedClaims.isEmpty && !isUntouched
         }
-        return ofLeases
+        return ofLeases + hazards(areRefused: false).map { "\($0.sentence)." }
             + rolled.map {
                 "\($0.name) has a rolling update, but only one node can have the claim \($0.contestedClaims.inWords). A new pod on another node would never start. Use the strategy `Recreate`."
             }

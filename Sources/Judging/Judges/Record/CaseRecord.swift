@@ -103,7 +103,7 @@ package struct CaseRecord: Codable, Sendable {
     package var hasRestarted: Bool { rebooted != nil || change?.renewed != nil }
 
     /// The words that messages use for how the lab is started again.
-    var restart: String { change?.apps == nil ? "a boot" : "a restart of the pods" }
+    var restart: String { (change?.plan ?? .full).restart }
 
     /// Whether every check in ``draft`` has succeeded so far.
     package var holds: Bool { draft.checks?.allSatisfy(\.holds) ?? true }

@@ -55,13 +55,17 @@ package struct ChangeRecord: Codable, Sendable {
     package var usersOfImages: [String]?
     /// True if the builds have shown that the change leaves production as it is.
     package var changesNothing: Bool?
-    /// The apps to which the later checks were limited; nil if the change has got all checks.
-    package var apps: ChangedApps?
-    /// The Deployments of ``apps`` that have got new pods, in place of a reboot.
+    package var plan: CheckPlan {
+        get { apps.map(CheckPlan.fast) ?? .full }
+        set { apps = newValue.apps }
+    }
+    /// Kept records store the plan under this key.
+    private var apps: ChangedApps?
+    /// The Deployments that have got new pods, in place of a reboot.
     package var renewed: [String]?
 
     /// The jobs that did not have to run again.
-    package var unaffectedJobs: [SavedData.Job] { savedBefore.flatMap { apps?.unaffectedJobs(in: $0) } ?? [] }
+    package var unaffectedJobs: [SavedData.Job] { plan.skippedJobs(among: savedBefore) }
 
     /// Whether none of the changed files could take effect in the lab.
     ///

@@ -1,7 +1,7 @@
 /// The apps of a cluster, if their own objects are all that a change has touched.
 ///
-/// No boot depends on such a change, and it affects no job of another app. Anything that is not known to be an app's
-/// own object counts as more than that.
+/// No boot depends on such a change, and it affects no job of another app. Anything that another namespace can use, or
+/// that is not known to be an app's own object, counts as more than that.
 package struct ChangedApps: Codable, Sendable, Equatable {
     package let namespaces: [String]
     /// The Deployments whose pods may start differently, as `NAMESPACE/NAME`.
@@ -57,7 +57,8 @@ package struct ChangedApps: Codable, Sendable, Equatable {
         }
         // A job that copies a backup elsewhere needs the job that makes it.
         while let shared = base.parts.first(where: { part in
-            (1..<max(1, part.jobs.count)).contains(part.jobs.count { jobs.map(\.id).contains($0) })
+            let isSkipped = part.jobs.map(jobs.map(\.id).contains)
+            return isSkipped.contains(true) && isSkipped.contains(false)
         }) {
             jobs.removeAll { shared.jobs.contains($0.id) }
         }
@@ -139,6 +140,7 @@ private struct Cluster {
 
     /// Returns the Deployments whose pods need a new start to try an object; nil if only a boot can try it.
     func deployments(affectedBy object: NamespacedObject) -> [String]? {
+        guard !altersWayToApp(object) else { return nil }
         switch object.kind {
         case "CronJob": return []
         case "Deployment":
@@ -156,6 +158,17 @@ private struct Cluster {
             return arePlain && !all.isEmpty ? all : nil
         default: return object.isOfRouting ? [] : nil
         }
+    }
+
+    /// Whether the clients in other namespaces may now find the app elsewhere; a new route takes nothing from them.
+    private func altersWayToApp(_ object: NamespacedObject) -> Bool {
+        let title = "\(object.kind) \(object.name)"
+        guard object.kind == "Service" || (object.isOfRouting && before[title] != nil) else { return false }
+        // Only a later survey has an address that Kubernetes has chosen.
+        let specs = [before, after].map { fields in
+            fields[title]?.filter { path, _ in path.hasPrefix("spec.") && path != "spec.clusterIP" }
+        }
+        return specs[0] != specs[1]
     }
 
     /// Nil if its pods cannot be replaced: it is another kind of workload, is paused, or belongs to an operator.

@@ -21,6 +21,8 @@ package struct SavedData: Codable, Sendable {
         /// True if the scheduler never starts the job.
         package var neverRuns: Bool?
         package var leavesCopy = false
+        /// Nil if the job has failed, and in a record of version 1.8 or older.
+        package var output: Output?
         /// Whether the job has read a file that the change has written, such as the job's own script.
         package var readsChangedFile = false
         /// Whether one of those files is a program, and not only a setting; nil in older records.

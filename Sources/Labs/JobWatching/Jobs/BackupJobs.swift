@@ -14,6 +14,10 @@ package struct BackupJobs {
         package let scheduled: ScheduledJob
         /// The files that the job has written, and the data files that it has read, by machine.
         package var files: [String: Set<String>] = [:], read: [String: Set<String>] = [:]
+        /// The folders in which it has added or deleted something, by machine.
+        var changedFolders: [String: Set<String>] = [:]
+        /// Those of its files that may be backups, by machine.
+        var copies: [String: Set<String>] = [:]
         /// Single-file databases that were first read after the job restarted a service, so the service may have read them.
         var perhapsRead: [String: Set<String>] = [:]
         /// The labels of the databases that it has read through their servers.
@@ -40,11 +44,6 @@ package struct BackupJobs {
     private(set) var newCopies: [String: Set<String>] = [:]
     package private(set) var coverage: DataCoverage
     private let lab: LabAccess, sandbox: Sandbox, survey: LabSurvey
-
-    private static let notBackups = [
-        "/proc", "/sys", "/dev", "/run", "/usr/lib", "/usr/share", "/var/log", "*/containerd", "*/overlay2",
-        "*/systemd",
-    ]
 
     /// Runs each scheduled job once, and also the backup commands of the drills.
     package init(
@@ -114,6 +113,7 @@ package struct BackupJobs {
         let withBackups = LabData(
             in: survey, newBackups: newCopies)
         for (number, own) in copies {
+            jobs[number]?.copies = own
             jobs[number]?.places += own.filter { machine, paths in
                 !paths.allSatisfy { withBackups.isLiveData($0, on: machine) }
             }.keys.sorted()
@@ -134,7 +134,7 @@ package struct BackupJobs {
     private func run(_ scheduled: ScheduledJob, watching data: [String: Set<String>]) async throws -> Job {
         try scheduled.checkSchedule()
         let lab = lab
-        async let stampOnMachines = lab.lines(on: lab.machines) { _ in "touch /run/drill-stamp" }
+        async let stampOnMachines = lab.lines(on: lab.machines) { _ in WrittenFiles.begin }
         async let stampAtHome = lab.output(of: LabCommand("touch ~/.drill-stamp"))
         let watch = try await FileReads(of: files.merging(data) { $0.union($1) }, in: lab)
         _ = try await (stampOnMachines, stampAtHome)
@@ -159,12 +159,9 @@ package struct BackupJobs {
             job.read[file.machine]?.remove(file.path)
             job.perhapsRead[file.machine, default: []].insert(file.path)
         }
-        job.files = try await lab.lines(on: lab.machines) { machine in
-            let pruned = (Self.notBackups + survey.rewrittenPaths(on: machine)).map {
-                "-path \($0.asShellWord) -prune -o "
-            }
-            return "find / \(pruned.joined()) -type f -size +0 -cnewer /run/drill-stamp -print || true"
-        }.mapValues(Set.init)
+        let written = try await WrittenFiles(in: lab, surveyedAs: survey)
+        job.files = written.files
+        job.changedFolders = written.folders
         job.writesObjects = sandbox.hasObjects(writtenSince: began)
         job.savedClaims = try await VolumeBackups(in: lab, surveyedAs: survey).claims(
             savedSince: backupsBefore)

@@ -51,6 +51,7 @@ package struct LabJobs: ScheduledJobs {
             job.failure = seen.failures[number].map { Self.explained($0.description) }
             job.neverRuns = seen.failures[number]?.exit == JobNeverRuns.status
             job.leavesCopy = coverage.jobs[number]?.places.isEmpty == false
+            job.output = coverage.jobs[number].map(SavedData.Output.init)
             job.readsChangedFile = readsChangedFile(coverage.jobs[number])
             job.runsChangedProgram = changed.contains { machine, files in
                 let read = files.intersection(coverage.jobs[number]?.read[machine] ?? [])
@@ -95,6 +96,18 @@ extension LabSurvey {
         guard path.isAt("/etc"), !path.hasSuffix(".sh") else { return true }
         let mode = items.first { $0.place == machine && $0.path == path }?.facts["mode"]
         return mode.flatMap { Int($0, radix: 8) }.map { $0 & 0o111 != 0 } ?? true
+    }
+}
+
+extension SavedData.Output {
+    fileprivate init(of job: BackupJobs.Job) {
+        func paths(_ byMachine: [String: Set<String>]) -> [String] {
+            byMachine.flatMap { machine, paths in paths.map { "\(machine):\($0)" } }
+        }
+        self.init(
+            copies: paths(job.copies), changedFolders: paths(job.changedFolders),
+            emptyDirs: job.scheduled.listed?.emptyDirs,
+            sendsCopies: job.places.contains { job.files[$0] == nil })
     }
 }
 

@@ -21,6 +21,8 @@ package struct ScheduledJob {
         var interval: Double?
         /// Nil if its schedule could not be read.
         var timetables: [Timetable]?
+        /// For a CronJob, the paths at which its containers mount an `emptyDir`.
+        var emptyDirs: [String]?
 
         /// Its start in minutes after noon, so that a night sorts in order; nil for a job that runs every hour.
         var minute: Int? {
@@ -46,6 +48,8 @@ package struct ScheduledJob {
     private static let listCronJobs = #"""
         kubectl get cronjobs --all-namespaces --request-timeout=10s --output=json | jq -c '.items[] | {
             name: "\(.metadata.namespace)/\(.metadata.name)", command: "", schedule: .spec.schedule,
+            emptyDirs: (.spec.jobTemplate.spec.template.spec | [.volumes[]? | select(.emptyDir).name] as $names |
+                [.. | .volumeMounts?[]? | select(.name | IN($names[])).mountPath] | unique),
             time: .spec.schedule | sub("@hourly"; "0 *") | sub("@.*"; "0 0") | [splits(" +")][:2] | join(" ")}'
         """#
 

@@ -25,17 +25,10 @@ package struct JobRun: Action, Component {
 
     /// The script that starts a job on a machine; with nil, it lists all jobs.
     package static func script(starting job: String?) -> String {
-        let loader = """
-            import sys, types
-            for module in "cron", "timers":
-                sys.modules[module] = types.ModuleType(module)
-                exec(sys.argv.pop(1), vars(sys.modules[module]))
-            exec(sys.argv.pop(1))
-            """
-        let sources = [Python.Components.cron, Python.Components.timers, Python.Components.jobs]
+        let command = Python.command(running: Python.Components.jobs, importing: ["cron", "timers"])
         // Pass the name in a variable: a job that searches all command lines for a running copy of itself must not find it.
-        return "JOB=\((job ?? "").asShellWord) exec python3 -IS -c "
-            + ([loader] + sources).map(\.asShellWord).joined(separator: " ")
+        return "JOB=\((job ?? "").asShellWord) exec "
+            + command.map(\.asShellWord).joined(separator: " ")
     }
 
     package func perform(in testbed: Testbed) async throws {

@@ -22,6 +22,8 @@ package struct GitOps: Sendable {
         package let notes: [String]
         /// The hosts of the Ingresses.
         let hosts: [String]
+        /// A digest of all that the user has given the lab.
+        package let version: String
     }
 
     package struct Images: Decodable, Sendable {
@@ -37,7 +39,7 @@ package struct GitOps: Sendable {
         case change
         /// `apply` under an older schema, where those new faults are only noted.
         case lenientChange = "lenient-change"
-        /// `watch`: lost data and lost guards count too. `apply` leaves those to its judges, since they may be declared.
+        /// `watch`: a CronJob that could not start counts too, and the user can accept a fault.
         case save
     }
 

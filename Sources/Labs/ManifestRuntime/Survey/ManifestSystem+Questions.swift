@@ -1,9 +1,9 @@
-import DrillEngine
+package import DrillEngine
 package import DrillManifest
 import Foundation
 import LabInfrastructure
 import Machines
-import Questions
+package import Questions
 import StrictYAML
 import Surveys
 
@@ -96,6 +96,21 @@ extension ManifestSystem {
         request.ownSecrets = manifest.vaultFoldersOfStores
         request.asksForKeys = built.isBaseOfChange
         return request
+    }
+}
+
+extension Testbed {
+    /// Asks the built-in cluster who gets each request, and compares that with an earlier state.
+    package func waysIn(after earlier: WaysIn?) async throws -> WaysIn {
+        var request = QuestionRequest()
+        request.step = .ways
+        request.chosen = earlier?.chosen
+        request.isNextBase = true
+        request.slowdown = slowdown
+        for machine in sandbox.plan.machines { request.addresses[machine.name] = machine.address }
+        let printed = try await output(
+            of: QuestionRequest.command, input: request.input(), timeout: .seconds(120))
+        return try WaysIn(JSONDecoder().decode(QuestionRequest.Reply.self, from: Data(printed.utf8)))
     }
 }
 

@@ -43,8 +43,7 @@ extension Testbed {
                 [.folders, .claims, .sqlite, .files, .mounts], in: machine, seconds: seconds, after: first)
             request.folders = manifest.dataFolders[machine] ?? []
             request.installed = manifest.installedFolders
-            let claims = cluster.items(.claim).filter { !$0.about.isEmpty }
-            request.claims = Dictionary(uniqueKeysWithValues: claims.map { ($0.name, $0.about) })
+            request.claims = cluster.volumesOfClaims
             request.isForChange = profile.isBaseOfChange
             request.settings = settings
             request.add(own)
@@ -53,6 +52,22 @@ extension Testbed {
         var survey = LabSurvey(joining: answers + [LabSurvey(running: machines)])
         survey.nameWhatNoReaderReached()
         return survey
+    }
+
+    /// Surveys only the claims of a cluster, and what its containers see of them.
+    package func mounts(after first: LabSurvey? = nil) async throws -> LabSurvey {
+        let machines = try await sandbox.runningMachines()
+        let cluster = try await ask(
+            SurveyRequest([.pods], in: Self.outside, seconds: 60 * slowdown, after: first))
+        // Without the list of claims, each would seem to be gone.
+        if let failure = cluster.unread.first { throw DrillError("this could not be read: \(failure)") }
+        let requests = machines.map { machine in
+            var request = SurveyRequest(
+                [.claims, .sqlite, .mounts], in: machine, seconds: 60 * slowdown, after: first)
+            request.claims = cluster.volumesOfClaims
+            return request
+        }
+        return try await LabSurvey(joining: [cluster, LabSurvey(running: machines)] + ask(requests))
     }
 
     /// Starts the readers on each machine, so that its first survey need not wait for that.
@@ -131,6 +146,11 @@ extension Testbed {
 }
 
 extension LabSurvey {
+    fileprivate var volumesOfClaims: [String: [String: String]] {
+        Dictionary(
+            uniqueKeysWithValues: items(.claim).filter { !$0.about.isEmpty }.map { ($0.name, $0.about) })
+    }
+
     fileprivate init(running machines: [String]) {
         self.init(items: machines.map { Item(.machine, $0, in: $0, states: [.runs]) })
     }

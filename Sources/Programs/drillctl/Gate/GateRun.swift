@@ -40,7 +40,7 @@ struct GateRun {
                 let applied = items.filter { $0.kind == .apply }
                 if !applied.isEmpty {
                     let needsMachines = try await addApply(
-                        applied, in: usual, since: shortfall.base, mayDiffer: mayDiffer,
+                        applied, in: usual, of: shortfall, mayDiffer: mayDiffer,
                         buildsBeside: items.count > applied.count)
                     // Its verdict will say whether anything else is needed.
                     guard needsMachines else { continue }
@@ -88,21 +88,22 @@ struct GateRun {
 
     /// Returns whether the change needs a lab.
     private mutating func addApply(
-        _ items: [Shortfall.Item], in usual: DrillEnvironment, since base: String, mayDiffer: [String],
+        _ items: [Shortfall.Item], in usual: DrillEnvironment, of shortfall: Shortfall, mayDiffer: [String],
         buildsBeside: Bool
     )
         async throws -> Bool
     {
-        var rehearsal = try Rehearsal(in: usual, since: base, mayDiffer: mayDiffer)
+        var rehearsal = try Rehearsal(in: usual, since: shortfall.base, mayDiffer: mayDiffer)
         rehearsals.append(rehearsal)
         // Lower memory limits need VMs. `needsLimits` means that an earlier verdict found such a limit on a running unit.
         if !rehearsal.change.filesThatNeedEnforcedLimits.isEmpty || items[0].needsLimits {
             rehearsal = try Rehearsal(
-                in: DrillEnvironment(profile: items[0].profile, provider: "qemu"), since: base,
+                in: DrillEnvironment(profile: items[0].profile, provider: "qemu"), since: shortfall.base,
                 mayDiffer: mayDiffer)
             rehearsals.append(rehearsal)
         }
         rehearsal = try await rehearsal.buildingImages()
+        rehearsal.needsAllChecks = shortfall.needsAllChecks
         var build = try await Self.build("the base's lab", in: rehearsal.base())
         for drill in items.map(\.changeCase.afterDrill).distinct {
             let own = items.filter { $0.changeCase.afterDrill == drill }

@@ -41,9 +41,42 @@ charts-policy-wide:
    says: ["role auth/kubernetes/role/shop may now read kvv2/data/erp/config"]}
 charts-policy-path: {lab: charts, change: policy-path, result: failed}
 
+charts-path-exact: {lab: charts, change: path-exact, result: failed, says: ["no route takes it"]}
+charts-node-port:
+  {lab: charts, change: node-port, result: failed,
+   says: ["node port for port 80 of shop/shop serves https://shop.acme.test/admin/ without a login"]}
+charts-host-taken:
+  {lab: charts, base: board, change: host-taken, result: failed,
+   says: ["route https://board.acme.test/ has equal routes to board/board and wiki/wiki"]}
+charts-policy-writer: {lab: charts, change: policy-writer, result: failed, says: ["role/shop may now update sys/policy/*"]}
+
+# Another namespace uses what has changed.
+charts-waiter-port: {lab: charts, base: board, change: waiter-port, result: failed, says: [boot, board]}
+charts-job-port:
+  {lab: charts, base: board, change: job-port, result: failed, begins: ["a job no longer works", "board/count-links"]}
+
+# A backup leaves no copy.
+charts-backup-nowhere: {lab: charts, change: backup-nowhere, result: failed, says: ["in the emptyDir at /backups"]}
+charts-prune-all:
+  {lab: charts, change: prune-all, result: failed,
+   says: ["claim shop/documents: no longer saved, since shop/shop-backup deletes each copy again",
+          "database shop: no longer saved, since shop/shop-backup deletes each copy again"]}
+charts-half-a-backup: {lab: charts, change: half-a-backup, result: failed, says: ["leaves only 1 of its 2 copies"]}
+charts-suspended: {lab: charts, change: suspended, result: failed, says: ["never runs: it is suspended"]}
+
+# Production is less kind than the lab.
+charts-beyond-defaults:
+  {lab: charts, change: beyond-defaults, result: failed,
+   says: ["owner of claim notice/pages", "wave of claim notice/early", "load balancer of Service notice/outside",
+          "names shop/admins in another namespace"]}
+charts-two-writers: {lab: charts, change: two-writers, result: passed, warns: ["claim links/links is written by 2 pods"]}
+charts-no-drain: {lab: charts, change: no-drain, result: passed, warns: ["no node with one of them can be drained"]}
+
 # The change works at first, and fails later.
 charts-liveness:
   {lab: charts, change: liveness, result: failed, begins: ["liveness probe of links/links", "GET /live gives status 404"]}
+charts-moved-health:
+  {lab: charts, base: board, change: moved-health, result: failed, begins: ["liveness probe of board/board", "status 404"]}
 charts-probe-without-curl:
   {lab: charts, change: probe-without-curl, result: failed, says: ["liveness probe of links/links", "executable file not found"]}
 charts-restart-target:
@@ -58,6 +91,7 @@ charts-backup-key:
   {lab: charts, change: backup-key, result: failed, says: ["its job cannot start", "couldn't find key db-password"]}
 charts-no-such-option: {lab: charts, change: no-such-option, result: failed, says: ["-delete"]}
 charts-audience: {lab: charts, change: audience, result: failed, says: [audience]}
+charts-grant-dropped: {lab: charts, change: grant-dropped, result: failed, says: ["permission denied"]}
 charts-non-root: {lab: charts, change: non-root, result: failed, begins: ["go.acme.test/api/ answers 500"]}
 # This one is applied in the root repository, although its edit is in that of the app.
 charts-selector: {lab: charts, change: selector, from: fleet, result: failed, begins: ["spec.selector", "field is immutable"]}
@@ -75,6 +109,7 @@ charts-ok-tag: {lab: charts, change: ok-tag, result: passed}
 charts-ok-second-app: {lab: charts, change: ok-second-app, result: passed}
 charts-ok-policy: {lab: charts, change: ok-policy, result: passed}
 charts-with-liveness: {lab: charts, change: with-liveness, result: passed}
+charts-with-fs-group: {lab: charts, change: with-fs-group, result: passed}
 charts-with-headers: {lab: charts, change: with-headers, result: passed}
 charts-with-two-replicas: {lab: charts, change: with-two-replicas, result: passed}
 charts-with-new-names: {lab: charts, change: with-new-names, result: passed}
