@@ -6,6 +6,7 @@ test-output.py summary LOG     prints the failures in LOG and its closing line; 
 """
 
 import json
+import os
 import re
 import select
 import sys
@@ -21,14 +22,18 @@ MOST_UNFINISHED = 20
 SECONDS_TO_BEGIN = 20
 
 
-def progress(copy: Path) -> None:
-    """Prints a line for each tenth of the tests, and at the end those that were skipped or never ended."""
+def progress(copy: Path) -> int:
+    """Prints a line for each tenth of the tests, and at the end those that were skipped or never ended.
+
+    CI has installed all that the tests need, so there it returns 1 unless each skip says that it is on purpose.
+    """
     began = time.monotonic()
     tests: set[str] = set()
     running: set[str] = set()
     done: set[str] = set()
     failed: set[str] = set()
     skipped: set[str] = set()
+    by_accident: set[str] = set()
     tenths = 0
     if not select.select([sys.stdin], [], [], SECONDS_TO_BEGIN)[0]:
         print("test: no test has begun yet; SwiftPM may be waiting for another build, see the log", flush=True)
@@ -54,6 +59,8 @@ def progress(copy: Path) -> None:
                 done.add(test)
             elif payload["kind"] == "testSkipped":
                 skipped.add(test)
+                if os.environ.get("CI") and "on purpose: " not in str(payload.get("messages")):
+                    by_accident.add(test)
                 done.add(test)
             if len(done) * 10 // len(tests) > tenths:
                 tenths = len(done) * 10 // len(tests)
@@ -65,6 +72,9 @@ def progress(copy: Path) -> None:
         print(f"test: never ended: {test}")
     if len(running) > MOST_UNFINISHED:
         print(f"test: never ended: {len(running) - MOST_UNFINISHED} more")
+    for test in sorted(by_accident):
+        print(f"test: CI allows no such skip; add what is missing to Scripts/setup.sh: {test}")
+    return 1 if by_accident else 0
 
 
 def summary(log: Path) -> int:
@@ -88,8 +98,7 @@ def summary(log: Path) -> int:
 def main() -> int:
     match sys.argv[1:]:
         case ["progress", copy]:
-            progress(Path(copy))
-            return 0
+            return progress(Path(copy))
         case ["summary", log]:
             return summary(Path(log))
     print(__doc__, file=sys.stderr)

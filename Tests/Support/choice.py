@@ -114,3 +114,13 @@ def pytest_terminal_summary(terminalreporter, config):
 def pytest_runtest_setup(item):
     if item.get_closest_marker("lab") and not os.access(os.environ["DRILLCTL"], os.X_OK):
         pytest.exit(f"{os.environ['DRILLCTL']} is missing: run `make build`, or set DRILLCTL", returncode=2)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport():
+    """CI has installed all that the tests need, so there a test may only be skipped on purpose."""
+    report = yield
+    if report.skipped and os.environ.get("CI") and "on purpose: " not in str(report.longrepr):
+        report.outcome = "failed"
+        report.longrepr = f"CI allows no such skip. Add what is missing to Scripts/setup.sh.\n{report.longrepr}"
+    return report

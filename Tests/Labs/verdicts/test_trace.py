@@ -11,7 +11,7 @@ HERE = Path(__file__).parent
 pytestmark = pytest.mark.lab(minutes=1)
 
 
-@pytest.mark.skipif(os.getuid() != 0, reason="newuidmap does not work under an ordinary user's strace")
+@pytest.mark.skipif(os.getuid() != 0, reason="on purpose: newuidmap fails under an ordinary user's strace")
 def test_nothing_outside_the_sandbox_speaks_ip(new_project, tmp_path):
     project = new_project(HERE / "projects")
     # Building an image is allowed to download.

@@ -8,7 +8,7 @@ import pytest
 
 pytestmark = [
     pytest.mark.slow(minutes=0.2),
-    pytest.mark.skipif(os.geteuid() != 0, reason="only root may choose the ids of a namespace"),
+    pytest.mark.skipif(os.geteuid() != 0, reason="on purpose: only root may choose the ids of a namespace"),
 ]
 
 SCRIPTS = Path(__file__).parents[3] / "Sources/Python/machines"

@@ -38,7 +38,7 @@ def fetch(package, programs):
 def install(machine, package, *programs):
     """Puts programs of a package into /usr/local."""
     if platform.machine() != "x86_64":
-        pytest.skip(f"tools.lock pins {package} only for x86-64")
+        pytest.skip(f"on purpose: tools.lock pins {package} only for x86-64")
     folder = fetch(package, programs)
     for name in programs:
         try:

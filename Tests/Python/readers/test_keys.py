@@ -68,7 +68,7 @@ def test_counting_and_a_longer_list_lose_nothing(machine):
 def start_redis_with(machine, command):
     machine.serve(f"{REDIS} --enable-debug-command yes", until="redis-cli ping")
     if not machine.run(f"redis-cli command info {command}").strip():
-        pytest.skip(f"this host's Redis has no {command}")
+        pytest.skip(f"on purpose: this host's Redis has no {command}")
 
 
 def test_a_field_that_expires_is_left_out(machine):

@@ -7,7 +7,7 @@ import Testing
         "◇ Test case passing 1 argument n → \($0) to a(n:) started.\n"
     }.joined()
 
-    private func run(log: String, events: [String], status: Int) async throws -> (
+    private func run(log: String, events: [String], status: Int, isCI: Bool = false) async throws -> (
         Program.Ending, kept: String
     ) {
         var program = try Program()
@@ -36,6 +36,7 @@ import Testing
         }
         program.path = "\(folder)/Scripts/test.sh"
         program.environment["PATH"] = "\(folder)/bin:/usr/bin:/bin"
+        program.environment["CI"] = isCI ? "true" : ""
         let ended = try await program.run([])
         return (ended, try String(contentsOfFile: "\(folder)/.build/test.log", encoding: .utf8))
     }
@@ -49,6 +50,12 @@ import Testing
             ended.out.replacing(/\d+ s\n/, with: "N s\n")
                 == "test: the full output goes to .build/test.log\ntest: 1 of 1 done, 0 failed, N s\nproof\n"
                 + closing)
+    }
+
+    @Test(arguments: [true, false]) func `only CI fails for a skip without a purpose`(isCI: Bool) async throws {
+        let closing = "✔ Test run with 1 test in 1 suite passed after 0.1 seconds.\n"
+        let (ended, _) = try await run(log: closing, events: ["testSkipped"], status: 0, isCI: isCI)
+        #expect((ended.exit != 0) == isCI && ended.out.contains("CI allows no such skip") == isCI)
     }
 
     @Test func `a failure is shown with all its lines`() async throws {

@@ -6,7 +6,7 @@ import Testing
 @Suite(
     .enabled(
         if: FileManager.default.isExecutableFile(atPath: "/usr/lib/postgresql/15/bin/pg_waldump"),
-        "PostgreSQL 15, which the lab has, is not here"))
+        "on purpose: the lab has PostgreSQL 15, which only Debian 12 offers"))
 struct LogDropsTests {
     /// Runs the tool on a folder of the log, as the runbook does.
     private func drops(in folder: String) async throws -> (times: [Substring], status: Int32) {
