@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 import office_changes
 import pytest
-from charts_changes import CHANGES
+from charts_changes import CHANGES, LINKS
 from charts_project import charts_project
 from gitops_project import DRILLCTL, Output
 
@@ -92,3 +92,16 @@ def test_a_save_without_a_change_accepts_a_loss(project, watch):
     (project.folder / CHANGES["auth-annotation"][0][0]).touch()
     assert "healthy in" in watch.result()
     watch.until("not counted: pi1: page https://shop.acme.test/admin/ gave status 401", 5)
+
+
+def test_a_dropped_path_from_a_field_of_the_pod_hides_data(project, watch):
+    file, mount = f"{LINKS}app.yaml", "mountPath: /var/lib/links"
+    variable = "          env: [{name: PLACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]\n"
+    project.edit(file, "          envFrom:", variable + "          envFrom:")
+    assert "healthy in" in watch.result()
+    project.edit(file, mount, f'{mount}, subPathExpr: "$(PLACE)"')
+    watch.result()
+    (project.folder / file).touch()
+    assert "healthy in" in watch.result()
+    project.edit(file, ', subPathExpr: "$(PLACE)"', "")
+    assert "data is hidden" in watch.result()
