@@ -95,6 +95,7 @@ struct ReplayTests {
         "right-database", "step-fails", "step-missing", "older-dump", "sequence-behind", "until-next-boot",
         "log-not-seen", "apply-cascade", "apply-new-release", "apply-moved-with-content",
         "apply-renamed-column", "household-radicale", "household-postgres", "books-second-page",
+        "release-deletes-orders", "erp-upgrade-overwrites",
     ])
     func `a run prints what its golden file has`(name: String) async throws {
         let printed = try await VerdictList(run: "RUN", with: replay(name)).table()
