@@ -98,7 +98,7 @@ let package = Package(
         .executable(name: "drill-gate", targets: ["drill-gate"]),
         .executable(name: "ledger-client", targets: ["ledger-client"]),
         .executable(name: "keyless", targets: ["keyless"]),
-        .library(name: "DrillTesting", targets: ["DrillTesting", "DrillKit"]),
+        .library(name: "DrillTesting", targets: ["DrillTesting", "DrillKit", "LabInfrastructure"]),
     ],
     // A build takes only fixes of the tested releases.
     dependencies: [
@@ -176,91 +176,107 @@ let package = Package(
             ]),
 
         module(
-            "LabTools", in: "Labs",
+            "PinnedTools", in: "Labs",
             ["Boundary", "DrillManifest", "EmbeddedPython", "Machines", "StrictYAML", subprocess]),
         module(
-            "LabInfrastructure", in: "Labs",
+            "Provisioning", in: "Labs",
             [
                 "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
-                "LabTools", "Machines", "Runbooks", "StrictYAML", yams,
+                "PinnedTools", "Machines", "Runbooks", "StrictYAML", yams,
             ],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
                 "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh", "Operator/introduce.sh",
             ]),
         module(
-            "LabComponents", in: "Labs",
+            "FaultsAndProbes", in: "Labs",
             [
                 "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
-                "LabInfrastructure", "Ledger", "Machines", "Operator", "Runbooks", "StrictYAML",
+                "Provisioning", "Ledger", "Machines", "Operator", "Runbooks", "StrictYAML",
             ]),
         module(
-            "ManifestRuntime", in: "Labs",
+            "ManifestLab", in: "Labs",
             [
                 "Basics", "Boundary", "DNSRules", "DrillEngine", "DrillManifest", "EmbeddedPython",
-                "Evidence", "Judges", "LabComponents", "LabInfrastructure", "LabTools", "Ledger", "Machines",
+                "Evidence", "Judges", "FaultsAndProbes", "Provisioning", "PinnedTools", "Ledger", "Machines",
                 "Operator", "Questions", "Runbooks", "StrictYAML", "Surveys",
             ], embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"]),
-        // It has no code, and keeps a released import working.
-        module("DrillComponents", in: "Labs", ["LabComponents", "LabInfrastructure", "ManifestRuntime"]),
         module(
             "JobWatching", in: "Labs",
             [
                 "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
-                "LabComponents", "LabInfrastructure", "Ledger", "Machines", "ManifestRuntime", "Runbooks",
+                "FaultsAndProbes", "Provisioning", "Ledger", "Machines", "ManifestLab", "Runbooks",
                 "StrictYAML", "Surveys",
             ]),
         module(
             "HostDoctor", in: "Labs",
-            ["Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Machines", "ManifestRuntime"]),
+            ["Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Machines", "ManifestLab"]),
         module(
-            "DrillKit", in: "Labs",
+            "ProfileLab", in: "Labs",
             [
-                "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Evidence", "HostDoctor",
-                "JobWatching", "LabInfrastructure", "Ledger", "Machines", "ManifestRuntime", "Operator",
-                "QEMUProvider", "Runbooks", "StrictYAML",
+                "Boundary", "DrillEngine", "DrillManifest", "Evidence", "HostDoctor", "Ledger", "Machines",
+                "Operator", "Provisioning", "QEMUProvider", "Runbooks",
+            ]),
+        module(
+            "Environments", in: "Labs",
+            [
+                "ContainerProvider", "DrillEngine", "DrillManifest", "HostDoctor", "JobWatching", "Machines",
+                "ManifestLab", "ProfileLab", "QEMUProvider", "StrictYAML",
             ]),
 
         module(
             "Apply", in: "Features",
             [
                 "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "EmbeddedPython",
-                "Evidence", "JobWatching", "Judges", "LabComponents", "LabInfrastructure", "LabTools",
-                "Ledger", "Machines", "ManifestRuntime", "Runbooks", "StrictYAML", "Surveys",
+                "Evidence", "JobWatching", "Judges", "FaultsAndProbes", "Provisioning", "PinnedTools",
+                "Ledger", "Machines", "ManifestLab", "Runbooks", "StrictYAML", "Surveys",
             ]),
         module(
             "DrillRunner", in: "Features",
-            ["Apply", "Basics", "DrillEngine", "DrillManifest", "Evidence", "LabInfrastructure", "Machines"]),
+            ["Apply", "Basics", "DrillEngine", "DrillManifest", "Evidence", "Provisioning", "Machines"]),
         module(
             "ProjectSetup", in: "Features",
             [
                 "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
-                "JobWatching", "LabComponents", "LabInfrastructure", "Ledger", "Machines", "ManifestRuntime",
+                "JobWatching", "FaultsAndProbes", "Provisioning", "Ledger", "Machines", "ManifestLab",
                 "Runbooks", "StrictYAML", "Surveys",
             ]),
         module(
             "Watch", in: "Features",
             [
-                "Boundary", "DrillEngine", "DrillManifest", "DrillRunner", "Evidence", "LabComponents",
-                "LabInfrastructure", "Machines", "ManifestRuntime", "Questions", "Runbooks", "Surveys",
+                "Boundary", "DrillEngine", "DrillManifest", "DrillRunner", "Evidence", "FaultsAndProbes",
+                "Provisioning", "Machines", "ManifestLab", "Questions", "Runbooks", "Surveys",
             ]),
         module(
             "Forward", in: "Features",
-            ["Boundary", "DrillEngine", "DrillManifest", "Machines", "ManifestRuntime", subprocess, system]),
+            ["Boundary", "DrillEngine", "DrillManifest", "Machines", "ManifestLab", subprocess, system]),
         module(
             "GameDay", in: "Features",
             ["DrillEngine", "DrillManifest", "Evidence", "Machines", "Report", "Runbooks"]),
+        module(
+            "GatePlanning", in: "Features",
+            ["Apply", "DrillRunner", "Environments", "Evidence", "Gate", "Machines", "ManifestLab"]),
+
+        module(
+            "DrillKit", in: "Released",
+            [
+                "ContainerProvider", "DrillEngine", "DrillManifest", "Environments", "Evidence", "HostDoctor",
+                "Machines", "ProfileLab", "QEMUProvider",
+            ]),
+        module("DrillComponents", in: "Released", ["FaultsAndProbes", "ManifestLab", "Provisioning"]),
+        module("LabInfrastructure", in: "Released", ["Provisioning"]),
 
         module("DrillTesting", in: "Programs", ["Apply", "DrillKit", "DrillRunner", "Evidence", "Machines"]),
-        program("prefetch", ["ContainerProvider", "DrillManifest", "LabTools", "Machines"]),
-        program("prebuild", ["DrillKit", "DrillRunner", "keyless"]),
+        program("prefetch", ["ContainerProvider", "DrillManifest", "PinnedTools", "Machines"]),
+        program("prebuild", ["DrillRunner", "Environments", "keyless"]),
         program("drill-gate", ["Gate", argumentParser]),
         program(
             "drillctl",
             [
                 "Apply", "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillKit", "DrillRunner",
-                "Evidence", "Forward", "GameDay", "Gate", "Judges", "LabInfrastructure", "Ledger", "Machines",
-                "ManifestRuntime", "Operator", "ProjectSetup", "Report", "Runbooks", "StrictYAML", "Watch",
+                "Environments", "Evidence", "Forward", "GameDay", "Gate", "GatePlanning", "HostDoctor",
+                "ProfileLab", "Judges", "Provisioning", "Ledger", "Machines",
+                "ManifestLab", "Operator", "ProjectSetup", "Report", "Runbooks", "StrictYAML", "Watch",
                 "keyless", subprocess, system, argumentParser,
             ]),
 
@@ -270,12 +286,14 @@ let package = Package(
         .target(
             name: "ReleasedDrills",
             dependencies: [
-                "Boundary", "DrillComponents", "DrillKit", "DrillTesting", "Evidence", "Ledger", "Operator",
+                "Boundary", "DrillComponents", "DrillKit", "DrillTesting", "Evidence", "LabInfrastructure",
+                "Ledger", "Operator",
             ], path: "Tests/Released/Drills", swiftSettings: strict),
         .testTarget(
             name: "Controls",
             dependencies: [
-                "Boundary", "DrillEngine", "DrillKit", "DrillTesting", "Evidence", "Machines", "Runbooks",
+                "Boundary", "DrillEngine", "DrillKit", "DrillTesting", "Evidence", "Machines", "ProfileLab",
+                "Runbooks",
             ], path: "Tests/Labs/Controls", swiftSettings: strict),
         // Lets the tests of the readers ask the product what a reading has lost.
         .executableTarget(
@@ -316,27 +334,30 @@ let package = Package(
                 "Questions", "Runbooks", "Surveys",
             ]),
         tests(
-            "ManifestRuntime",
+            "ManifestLab",
             [
                 "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillEngine", "DrillManifest",
-                "Evidence", "LabComponents", "LabInfrastructure", "LabTools", "Machines", "Runbooks",
+                "DrillRunner",
+                "Evidence", "FaultsAndProbes", "Provisioning", "PinnedTools", "Machines", "Runbooks",
                 "StrictYAML",
             ]),
-        tests("DrillKit", ["Boundary", "DrillEngine", "HostDoctor", "Judges", "Ledger"]),
-        tests("Apply", ["Basics", "DrillEngine", "Evidence", "Judges", "ManifestRuntime", "Surveys"]),
+        tests("ProfileLab", ["Boundary", "DrillEngine", "HostDoctor", "Judges", "Ledger"]),
+        tests("Apply", ["Basics", "DrillEngine", "Evidence", "Judges", "ManifestLab", "Surveys"]),
         tests(
             "ProjectSetup",
             [
                 "Apply", "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest",
                 "Evidence", "Gate",
-                "JobWatching", "LabComponents", "LabInfrastructure", "Machines", "ManifestRuntime",
+                "JobWatching", "FaultsAndProbes", "Provisioning", "Machines", "ManifestLab",
                 "Runbooks", "StrictYAML", "Surveys",
             ]),
         tests("GameDay", ["DrillKit", "Evidence", "Machines", "Report", "Runbooks"]),
         tests(
             "drillctl",
             [
-                "Boundary", "DrillEngine", "DrillKit", "Evidence", "Ledger", "Machines", "ManifestRuntime",
+                "Boundary", "DrillEngine", "DrillKit", "DrillRunner", "Environments", "Evidence", "Ledger",
+                "Machines",
+                "ManifestLab",
                 "QEMUProvider", "Questions", "Runbooks", "StrictYAML", "Surveys", "Watch", "drill-gate",
                 subprocess, system,
                 argumentParser,
@@ -359,8 +380,11 @@ let package = Package(
 // SwiftPM links all tests into one program, so some can only be built without the others if those are not there.
 // DRILLS_ONLY is 1 for the drills, 0 for all, or the name of a module for its tests. Who names a profile means the drills.
 if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_PROFILE"].map({ _ in "1" }) {
-    // These tests had another name in 1.7.
-    let only = only == "DrillComponents" ? "ManifestRuntime" : only
+    // These tests had other names in earlier releases.
+    let renamed = [
+        "DrillComponents": "ManifestLab", "ManifestRuntime": "ManifestLab", "DrillKit": "ProfileLab",
+    ]
+    let only = renamed[only] ?? only
     if only == "1" {
         package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
     } else if package.targets.contains(where: { $0.name == only + "Tests" }) {

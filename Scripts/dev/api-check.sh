@@ -12,7 +12,7 @@ mapfile -t releases < <(cut -d ' ' -f 1 Scripts/releases.txt)
 # Three modules had some in early releases, although no user's package could import them. Up to 1.7 there were no layers.
 public_modules() {
     git grep -lP '^\s*(@.+ )*public (?!import )' "$1" -- 'Sources/*.swift' |
-        sed -E 's,/(Support|Formats|Judging|Sandbox|Engine|Labs|Features|Programs)/,/,' | cut -d / -f 2 | grep '^[A-Z]' | sort -u |
+        sed -E 's,/(Support|Formats|Judging|Sandbox|Engine|Labs|Features|Released|Programs)/,/,' | cut -d / -f 2 | grep '^[A-Z]' | sort -u |
         grep -vxE 'GameDay|Gate|Report'
 }
 

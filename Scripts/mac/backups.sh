@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
 # Sends the real backups that the manifests name to the VM, for one command. Part of session.sh; guest/backups.py is
-# the other side, and Sources/Labs/ManifestRuntime/Backups has the same rules for the folder and for a pattern.
+# the other side, and Sources/Labs/ManifestLab/Backups has the same rules for the folder and for a pattern.
 
 # matches TYPE PATTERN: lists the files (f) or the folders (d) below the current one that match. find follows no link.
 matches() {

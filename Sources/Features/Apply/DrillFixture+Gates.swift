@@ -1,7 +1,7 @@
 package import DrillEngine
 import DrillManifest
 import Evidence
-import ManifestRuntime
+import ManifestLab
 
 extension DrillFixture {
     /// Runs a fidelity gate.

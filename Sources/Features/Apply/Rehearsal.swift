@@ -3,9 +3,9 @@ import DrillManifest
 package import Evidence
 import Foundation
 import Judges
-import LabInfrastructure
 import Machines
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 
 /// The change of the repository here and the uncommitted edits of the lab's other repositories, ready to be applied.
 package struct Rehearsal: Sendable {
@@ -103,10 +103,12 @@ package struct Rehearsal: Sendable {
 
     /// The lab as the base has it.
     package func base() throws -> DrillEnvironment {
-        try DrillEnvironment(
+        var base = try DrillEnvironment(
             checkout: bases.project?.checkout ?? environment.checkout, profile: change.before,
             provider: needsMachines ? environment.provider : NoMachines(),
             say: environment.say)
+        base.checkHost = environment.checkHost
+        return base
     }
 
     /// Throws for a mistake that shows before a lab is started.

@@ -1,7 +1,7 @@
 package import Evidence
 package import Foundation
-import LabInfrastructure
 package import Machines
+import Provisioning
 
 /// Searches evidence for the secrets of some checkpoints, and checks that other users cannot read the secret stores.
 package struct SecretSearch {

@@ -3,7 +3,7 @@ package import DrillEngine
 import DrillManifest
 package import Evidence
 import Foundation
-import LabInfrastructure
+import Provisioning
 import Runbooks
 import StrictYAML
 

@@ -1,7 +1,7 @@
 import DrillManifest
 import Evidence
 import Foundation
-import LabInfrastructure
+import Provisioning
 import StrictYAML
 
 /// The texts of the files that `drillctl init` writes for a repository.

@@ -1,6 +1,6 @@
 import DrillEngine
 import Machines
-import ManifestRuntime
+import ManifestLab
 import Questions
 import Surveys
 

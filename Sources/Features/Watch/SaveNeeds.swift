@@ -1,8 +1,8 @@
 import DrillEngine
 import DrillManifest
 import Foundation
-import LabInfrastructure
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 import Runbooks
 
 /// What `drillctl watch` has to do for one save.

@@ -3,11 +3,11 @@ package import DrillEngine
 import DrillManifest
 import DrillRunner
 import Evidence
+import FaultsAndProbes
 import Foundation
-import LabComponents
-import LabInfrastructure
 import Machines
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 
 /// One `drillctl watch`: a sandbox that this process owns, and the loop that hands it saved files.
 package final class WatchSession {

@@ -1,10 +1,10 @@
 import DrillEngine
 import DrillManifest
 import Evidence
-import LabComponents
-import LabInfrastructure
+import FaultsAndProbes
 import Machines
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 import Synchronization
 
 /// The sandbox to which `drillctl watch` applies one save, with the profile as it is after that save.

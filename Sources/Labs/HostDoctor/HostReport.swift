@@ -3,7 +3,7 @@ package import DrillEngine
 import DrillManifest
 import Foundation
 package import Machines
-package import ManifestRuntime
+package import ManifestLab
 
 /// Everything that a sandbox needs from this host: what is there, and how to fix the rest.
 @_documentation(visibility: internal) public struct HostReport: Sendable {

@@ -1,5 +1,5 @@
-import DrillKit
 import DrillRunner
+import Environments
 import Foundation
 
 /// `prebuild` puts the checkpoint of the chosen profile into the cache.

@@ -1,8 +1,8 @@
 import ContainerProvider
 import DrillManifest
 import Foundation
-import LabTools
 import Machines
+import PinnedTools
 
 /// `prefetch FOLDER` puts the tools and the Debian tree of the manifest in that folder into the cache.
 ///

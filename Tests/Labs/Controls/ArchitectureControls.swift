@@ -3,6 +3,7 @@ import Machines
 import Testing
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// An arm64 machine, as prod has them, boots under emulation until its agent answers.
 ///

@@ -4,6 +4,7 @@ import Runbooks
 import Testing
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// Drills of DatabaseDrop that must not pass: a step is missing, a copy is of the wrong moment, or a loss is hidden.
 @Suite(.onRequest, .lab())

@@ -3,6 +3,7 @@ import Machines
 import Testing
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// Each node becomes Vault's leader at the first try when it is told to, as half of the drills require.
 ///

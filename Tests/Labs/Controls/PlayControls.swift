@@ -4,6 +4,7 @@ import Machines
 import Testing
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// The plays change nothing when they run again, and what they configure works.
 @Suite(.onRequest, .lab())

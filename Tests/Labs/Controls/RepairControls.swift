@@ -3,6 +3,7 @@ import Machines
 import Testing
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// The runbook's tools for the database, on what the lab's own databases do not have.
 ///

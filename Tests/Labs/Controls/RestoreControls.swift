@@ -3,6 +3,7 @@ import Machines
 import Testing
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// A restored lab is healthy, however old its checkpoint is and whether or not memory is restored with the disks.
 ///

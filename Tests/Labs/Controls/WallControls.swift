@@ -7,6 +7,7 @@ import Testing
 
 @testable import DrillEngine
 @testable import DrillKit
+@testable import ProfileLab
 
 /// A sandbox with a way out gets no drill, because the proof of its wall fails before any fault is injected.
 @Suite(.onRequest, .lab())

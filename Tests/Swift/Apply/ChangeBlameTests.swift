@@ -6,7 +6,7 @@ import Testing
 
 @testable import Apply
 @testable import DrillEngine
-@testable import ManifestRuntime
+@testable import ManifestLab
 
 struct ChangeBlameTests {
     private func objection(

@@ -5,7 +5,9 @@ import QEMUProvider
 import Testing
 
 /// The same profile on virtual machines, which takes minutes under emulation.
-@Suite(.enabled(if: ProcessInfo.processInfo.environment["VMS"] == "1", "on purpose: VMS=1 asks for virtual machines"))
+@Suite(
+    .enabled(
+        if: ProcessInfo.processInfo.environment["VMS"] == "1", "on purpose: VMS=1 asks for virtual machines"))
 struct VirtualMachineTests {
     @Test func filesThatWereProvisionedAsContainersBootAndAreRestoredWithTheirMemory() async throws {
         let builder = try TinyLab.builder(provider: VirtualMachines()).builder

@@ -8,7 +8,8 @@ import Testing
 @Suite struct MaterialTests {
     /// The folders whose code can affect a verdict: whole layers, and single modules of the others.
     private static let counting = [
-        "Support", "Python", "Formats", "Sandbox", "Engine", "Labs", "Judging/DNSRules", "Judging/Judges",
+        "Support", "Python", "Formats", "Sandbox", "Engine", "Labs", "Released", "Judging/DNSRules",
+        "Judging/Judges",
         "Judging/Questions", "Judging/Surveys", "Features/Apply", "Features/DrillRunner",
         "Features/ProjectSetup",
         "Programs/DrillTesting", "Programs/prebuild", "Programs/prefetch",
@@ -45,8 +46,9 @@ import Testing
     @Test(arguments: [
         ("Gate/A.swift", nil), ("LiveLab/Watch/A.swift", nil), ("drillctl/A.swift", nil),
         ("DrillEngine/A.swift", Material.harness), ("DrillKit/Experiments/A.swift", .drill),
+        ("Labs/DrillKit/Experiments/A.swift", .drill),
     ])
-    func `a commit of 1.7 is read by its own layout`(file: String, material: Material?) {
+    func `an older commit is read by its own layout`(file: String, material: Material?) {
         let found = [Material.harness, .drill].filter { $0.includes("Sources/\(file)", profile: Self.lab) }
         #expect(found == [material].compactMap(\.self))
     }
@@ -58,10 +60,10 @@ import Testing
         #expect(!Material.plays.includes("Fixtures/cluster/plays/vault.yml", profile: Self.lab))
         #expect(
             Material.drill.includes(
-                "Sources/Labs/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab))
+                "Sources/Labs/ProfileLab/Experiments/VaultSealCases.swift", profile: Self.lab))
         #expect(
             !Material.harness.includes(
-                "Sources/Labs/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab)
+                "Sources/Labs/ProfileLab/Experiments/VaultSealCases.swift", profile: Self.lab)
         )
     }
 }

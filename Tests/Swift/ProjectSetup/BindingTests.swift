@@ -4,10 +4,10 @@ import Evidence
 import Foundation
 import Testing
 
+@testable import FaultsAndProbes
 @testable import Gate
-@testable import LabComponents
-@testable import LabInfrastructure
-@testable import ManifestRuntime
+@testable import ManifestLab
+@testable import Provisioning
 
 /// What a sandbox sees of a user's repository, and what a verdict is bound to.
 struct BindingTests {

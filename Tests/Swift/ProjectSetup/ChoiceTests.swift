@@ -1,12 +1,12 @@
 import DrillManifest
 import Foundation
-import ManifestRuntime
+import ManifestLab
 import Runbooks
 import StrictYAML
 import Testing
 
-@testable import LabInfrastructure
 @testable import ProjectSetup
+@testable import Provisioning
 
 /// Which inventory and playbooks `drillctl init` takes, and what it says about the others.
 struct ChoiceTests {

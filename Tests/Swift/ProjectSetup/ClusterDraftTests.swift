@@ -1,5 +1,5 @@
+import FaultsAndProbes
 import JobWatching
-import LabComponents
 import Runbooks
 import Testing
 

@@ -4,10 +4,10 @@ import Machines
 import StrictYAML
 import Testing
 
-@testable import LabComponents
-@testable import LabInfrastructure
-@testable import ManifestRuntime
+@testable import FaultsAndProbes
+@testable import ManifestLab
 @testable import ProjectSetup
+@testable import Provisioning
 
 /// What `drillctl init` makes of an inventory's variables and of the plays' tasks.
 struct DraftTests {

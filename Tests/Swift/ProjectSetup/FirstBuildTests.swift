@@ -1,6 +1,6 @@
 import DrillManifest
 import Machines
-import ManifestRuntime
+import ManifestLab
 import ProjectSetup
 import Testing
 

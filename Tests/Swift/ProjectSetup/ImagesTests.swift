@@ -7,9 +7,9 @@ import Machines
 import Testing
 
 @testable import Apply
-@testable import LabInfrastructure
-@testable import ManifestRuntime
+@testable import ManifestLab
 @testable import ProjectSetup
+@testable import Provisioning
 
 /// The key `images`: what `init` writes there, what a build gets, and what its failure says.
 struct ImagesTests {

@@ -3,7 +3,7 @@ import DrillEngine
 import DrillManifest
 import Evidence
 import Foundation
-import ManifestRuntime
+import ManifestLab
 import ProjectSetup
 import Testing
 

@@ -5,9 +5,9 @@ import ProjectSetup
 import StrictYAML
 import Testing
 
-@testable import LabComponents
-@testable import LabInfrastructure
-@testable import ManifestRuntime
+@testable import FaultsAndProbes
+@testable import ManifestLab
+@testable import Provisioning
 
 /// Symbolic links in a user's repository.
 struct LinkTests {

@@ -3,7 +3,7 @@ import DrillManifest
 import Foundation
 import Gate
 import Machines
-import ManifestRuntime
+import ManifestLab
 import ProjectSetup
 import Runbooks
 import StrictYAML

@@ -1,7 +1,7 @@
 import DrillManifest
 import Foundation
-import LabInfrastructure
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 import Runbooks
 import Testing
 

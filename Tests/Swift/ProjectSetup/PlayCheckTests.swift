@@ -5,9 +5,9 @@ import Machines
 import ProjectSetup
 import Testing
 
-@testable import LabComponents
-@testable import LabInfrastructure
-@testable import ManifestRuntime
+@testable import FaultsAndProbes
+@testable import ManifestLab
+@testable import Provisioning
 
 /// What `drillctl validate` says about plays.
 struct PlayCheckTests {

@@ -1,9 +1,9 @@
 import Testing
 
-@testable import LabComponents
-@testable import LabInfrastructure
-@testable import ManifestRuntime
+@testable import FaultsAndProbes
+@testable import ManifestLab
 @testable import ProjectSetup
+@testable import Provisioning
 
 struct SandboxInventoryTests {
     private static let production = """

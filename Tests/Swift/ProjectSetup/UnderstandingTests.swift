@@ -1,6 +1,6 @@
 import DrillManifest
 import Foundation
-import ManifestRuntime
+import ManifestLab
 import Runbooks
 import Testing
 

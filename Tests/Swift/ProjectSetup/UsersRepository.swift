@@ -1,7 +1,7 @@
 import DrillManifest
 import Foundation
 import Machines
-import ManifestRuntime
+import ManifestLab
 import ProjectSetup
 import Testing
 

@@ -1,8 +1,8 @@
 import DrillManifest
 import Foundation
-import LabInfrastructure
-import ManifestRuntime
+import ManifestLab
 import ProjectSetup
+import Provisioning
 import Testing
 
 /// Asks Ansible for the variables of each host, with production's inventory and with the sandbox's.

@@ -44,7 +44,8 @@ import Testing
     @Test(
         "A telephone and a desktop, light and dark",
         .enabled(
-            if: isAsked || hasBrowser, "on purpose: without Chromium, make report-check installs it and runs this"
+            if: isAsked || hasBrowser,
+            "on purpose: without Chromium, make report-check installs it and runs this"
         ))
     func inABrowser() async throws {
         let page = fixture.root.appending(path: "report.html").path

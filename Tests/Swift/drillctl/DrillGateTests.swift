@@ -60,7 +60,7 @@ import Testing
         Breakage(later: "Fixtures/lab/app/app.py", "changed: plays"),
         Breakage(later: "Fixtures/lab/image/build.sh", "changed: image"),
         Breakage(later: "Drills/VaultSeal.swift", "changed: drill", approved: true),
-        Breakage(later: "Sources/Labs/DrillKit/Faults/Seal.swift", "changed: harness", approved: true),
+        Breakage(later: "Sources/Labs/ProfileLab/Faults/Seal.swift", "changed: harness", approved: true),
         Breakage("another section", "changed: the section's text") {
             $0.verdict = { $0.section?.sha256 = "0" }
         },

@@ -1,9 +1,11 @@
 import ArgumentParser
 import DrillKit
+import DrillRunner
 import Foundation
 import Testing
 
 @testable import DrillEngine
+@testable import Environments
 @testable import drillctl
 
 /// `drillctl run`, `make drill` and the suites of `swift test` choose by one rule.

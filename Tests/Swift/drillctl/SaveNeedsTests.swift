@@ -1,6 +1,6 @@
 import DrillKit
 import Foundation
-import ManifestRuntime
+import ManifestLab
 import Runbooks
 import Testing
 import Watch

@@ -52,7 +52,8 @@ import Testing
                 + closing)
     }
 
-    @Test(arguments: [true, false]) func `only CI fails for a skip without a purpose`(isCI: Bool) async throws {
+    @Test(arguments: [true, false]) func `only CI fails for a skip without a purpose`(isCI: Bool) async throws
+    {
         let closing = "✔ Test run with 1 test in 1 suite passed after 0.1 seconds.\n"
         let (ended, _) = try await run(log: closing, events: ["testSkipped"], status: 0, isCI: isCI)
         #expect((ended.exit != 0) == isCI && ended.out.contains("CI allows no such skip") == isCI)

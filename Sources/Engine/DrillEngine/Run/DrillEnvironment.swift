@@ -26,6 +26,8 @@ import Runbooks
     package var savesDeployment = true
     /// Runs the lab's scheduled jobs, and finds out which data they save.
     package var jobs: (any ScheduledJobs)?
+    /// Throws if this host could start the lab's build, but not end it.
+    package var checkHost: @Sendable () throws -> Void = {}
 
     /// Opens the caches of this user; nothing is built or started yet.
     public init(
@@ -73,7 +75,7 @@ import Runbooks
     private func findOrBuild() async throws -> DrillFixture {
         // `parity.yml` is checked first, so that a mistake in it is reported before the long build.
         try profile.checkParityManifest()
-        try requireKVMForLonghorn()
+        try checkHost()
         try await cleanUpAfterCrashedRuns()
         let commit = await Commit(of: checkout)
         let log = BuildLog(in: cache)

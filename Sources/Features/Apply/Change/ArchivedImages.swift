@@ -2,8 +2,8 @@ import Basics
 import DrillManifest
 import Evidence
 import Judges
-import LabInfrastructure
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 
 /// The images that a lab has only as archives, although their source is in its repositories.
 ///

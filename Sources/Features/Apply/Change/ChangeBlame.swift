@@ -2,7 +2,7 @@ import Basics
 import DrillEngine
 import Evidence
 import Judges
-import LabInfrastructure
+import Provisioning
 import Surveys
 
 /// Decides whether a change is to blame for a failure, or the lab lacks something that only production has.

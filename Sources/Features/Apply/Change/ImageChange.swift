@@ -2,8 +2,8 @@ import Basics
 import DrillManifest
 import Evidence
 import Judges
-import LabInfrastructure
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 
 /// What a change does to the user's own images, and so which of its files reach production inside an image.
 struct ImageChange {

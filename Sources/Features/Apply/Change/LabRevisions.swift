@@ -1,6 +1,6 @@
 package import DrillManifest
 import Foundation
-package import ManifestRuntime
+package import ManifestLab
 
 /// The repositories of a lab as they were before a change, each checked out beside its working tree.
 ///

@@ -1,9 +1,9 @@
 package import DrillEngine
 import DrillManifest
 import Evidence
-import LabInfrastructure
 import Machines
-package import ManifestRuntime
+package import ManifestLab
+import Provisioning
 
 /// A change of nothing but planned-only roots, which their plans judge without any machine.
 package struct PlannedChange: Sendable {

@@ -4,10 +4,10 @@ import DrillManifest
 import Evidence
 import Foundation
 import Judges
-import LabInfrastructure
-import LabTools
 package import Machines
-import ManifestRuntime
+import ManifestLab
+import PinnedTools
+import Provisioning
 
 extension ProfileChange {
     /// Finds out what the lab will not be able to show, without starting it, and returns a line for each such thing.

@@ -3,8 +3,8 @@ import Boundary
 import DrillManifest
 import Evidence
 import Foundation
-import LabInfrastructure
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 
 extension ProfileChange {
     /// The changed files, if they are only source that has left each image as it was; nil if a lab could show anything.

@@ -1,5 +1,5 @@
 import DrillEngine
-import ManifestRuntime
+import ManifestLab
 package import Surveys
 
 extension ProfileChange {

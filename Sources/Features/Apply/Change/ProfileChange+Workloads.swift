@@ -2,11 +2,11 @@ import Boundary
 import DrillEngine
 import DrillManifest
 import EmbeddedPython
+import FaultsAndProbes
 import Foundation
 package import Judges
-import LabComponents
 package import Machines
-import ManifestRuntime
+import ManifestLab
 
 extension ProfileChange {
     package func applicationsWithOwedHooks(in sandbox: Sandbox) async throws -> [String] {

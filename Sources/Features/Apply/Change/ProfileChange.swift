@@ -5,10 +5,10 @@ package import DrillManifest
 package import Evidence
 import Foundation
 package import Judges
-import LabInfrastructure
-import LabTools
 package import Machines
-package import ManifestRuntime
+package import ManifestLab
+import PinnedTools
+import Provisioning
 package import Surveys
 
 /// What the working trees have changed in a profile, and in the clones that it seeds, since their base revisions.

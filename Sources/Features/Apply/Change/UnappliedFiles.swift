@@ -4,9 +4,9 @@ import DrillManifest
 import Evidence
 import Foundation
 import Judges
-import LabInfrastructure
-import LabTools
-import ManifestRuntime
+import ManifestLab
+import PinnedTools
+import Provisioning
 import StrictYAML
 
 /// Finds the changed files that could not take effect in a lab, and says why.

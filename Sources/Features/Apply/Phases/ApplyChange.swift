@@ -2,9 +2,9 @@ import Boundary
 import DrillEngine
 import Evidence
 import Judges
-import LabInfrastructure
 import Ledger
 import Machines
+import Provisioning
 import Surveys
 
 /// Applies a change while the clients write, and waits until the lab is healthy.

@@ -5,7 +5,7 @@ import Foundation
 import JobWatching
 import Ledger
 import Machines
-import ManifestRuntime
+import ManifestLab
 import Surveys
 
 extension DataTable {

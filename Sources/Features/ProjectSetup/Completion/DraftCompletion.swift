@@ -3,12 +3,12 @@ import Boundary
 import DrillEngine
 import DrillManifest
 import Evidence
+import FaultsAndProbes
 import Foundation
 import JobWatching
-import LabComponents
-import LabInfrastructure
 import Machines
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 import Runbooks
 import StrictYAML
 import Surveys

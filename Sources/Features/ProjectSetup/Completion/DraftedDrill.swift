@@ -1,6 +1,6 @@
 import Evidence
 import JobWatching
-import LabInfrastructure
+import Provisioning
 import Runbooks
 import StrictYAML
 

@@ -1,5 +1,5 @@
 import JobWatching
-import LabInfrastructure
+import Provisioning
 import StrictYAML
 import Surveys
 

@@ -1,5 +1,5 @@
+import FaultsAndProbes
 import JobWatching
-import LabComponents
 import Surveys
 
 /// What a section has done in a scratch lab.

@@ -1,6 +1,6 @@
 import Boundary
+import FaultsAndProbes
 import JobWatching
-import LabComponents
 import Runbooks
 import Surveys
 

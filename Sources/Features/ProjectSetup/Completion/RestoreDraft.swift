@@ -1,6 +1,6 @@
 import Basics
+import FaultsAndProbes
 import JobWatching
-import LabComponents
 import Runbooks
 import StrictYAML
 import Surveys

@@ -1,10 +1,10 @@
 import Boundary
 import DrillEngine
 import DrillManifest
+import FaultsAndProbes
 import JobWatching
-import LabComponents
 import Machines
-import ManifestRuntime
+import ManifestLab
 import Runbooks
 import Surveys
 

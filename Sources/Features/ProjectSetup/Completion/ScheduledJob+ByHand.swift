@@ -1,8 +1,8 @@
 import Boundary
 import DrillManifest
 import JobWatching
-import LabInfrastructure
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 import Runbooks
 
 extension ScheduledJob {

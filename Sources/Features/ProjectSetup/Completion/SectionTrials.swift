@@ -2,7 +2,7 @@ import DrillEngine
 import DrillManifest
 import JobWatching
 import Machines
-import ManifestRuntime
+import ManifestLab
 import Runbooks
 import StrictYAML
 import Surveys

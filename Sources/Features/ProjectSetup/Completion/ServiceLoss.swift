@@ -1,7 +1,7 @@
 import Basics
+import FaultsAndProbes
 import JobWatching
-import LabComponents
-import LabInfrastructure
+import Provisioning
 import Surveys
 
 /// All data of the services that a section restores.

@@ -1,9 +1,9 @@
 import Basics
 import EmbeddedPython
+import FaultsAndProbes
 import Foundation
 import JobWatching
-import LabComponents
-import LabInfrastructure
+import Provisioning
 import StrictYAML
 import Surveys
 

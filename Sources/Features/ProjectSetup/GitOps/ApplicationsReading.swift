@@ -1,7 +1,7 @@
 import Boundary
 import DrillManifest
 import Foundation
-import LabInfrastructure
+import Provisioning
 
 /// What a repository's Argo CD Applications deploy and need, as `Sources/Python/gitops/reading` finds it.
 struct ApplicationsReading: Decodable {

@@ -1,7 +1,7 @@
 import Basics
+import FaultsAndProbes
 import JobWatching
-import LabComponents
-import LabInfrastructure
+import Provisioning
 import Runbooks
 
 /// The drill for a section that reverts a commit.

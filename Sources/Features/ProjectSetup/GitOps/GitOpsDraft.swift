@@ -1,5 +1,5 @@
 import DrillManifest
-import LabInfrastructure
+import Provisioning
 import StrictYAML
 
 /// The texts that `drillctl init` writes and prints for a repository of Argo CD Applications.

@@ -1,8 +1,8 @@
 import Boundary
 import DrillManifest
 import Foundation
-import LabInfrastructure
 import Machines
+import Provisioning
 import Runbooks
 
 extension NewProject {

@@ -1,5 +1,5 @@
 import DrillManifest
-import LabInfrastructure
+import Provisioning
 
 /// The external hosts from which tasks download.
 struct DownloadedHosts {

@@ -1,6 +1,6 @@
 import Boundary
 import Foundation
-import LabInfrastructure
+import Provisioning
 
 /// The packages that plays install, and that Debian does not have.
 enum MissingPackages {

@@ -1,4 +1,4 @@
-import LabInfrastructure
+import Provisioning
 
 /// What plays need on the operator's side, besides ansible-core and what their repository declares.
 struct OperatorNeeds {

@@ -1,4 +1,4 @@
-import LabInfrastructure
+import Provisioning
 import StrictYAML
 
 /// A task for a Linux family other than Debian, recognized by its package manager, such as `dnf`.

@@ -1,5 +1,5 @@
 import Basics
-import LabInfrastructure
+import Provisioning
 
 /// A server that the machines reach by SSH and that the plays do not build, such as that of the backups.
 struct OutsideServer {

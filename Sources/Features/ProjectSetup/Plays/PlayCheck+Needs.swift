@@ -1,7 +1,7 @@
 import Boundary
 import DrillManifest
-import LabInfrastructure
 import Machines
+import Provisioning
 import StrictYAML
 
 extension PlayCheck {

@@ -1,7 +1,7 @@
 import DrillManifest
 import Foundation
-import LabInfrastructure
 import Machines
+import Provisioning
 import StrictYAML
 
 extension PlayCheck {

@@ -1,8 +1,8 @@
 import Basics
 import Boundary
 import DrillManifest
-import LabInfrastructure
 import Machines
+import Provisioning
 import Runbooks
 
 extension PlayCheck {

@@ -1,9 +1,9 @@
 import Boundary
 import DrillManifest
 import Foundation
-import LabInfrastructure
 package import Machines
-package import ManifestRuntime
+package import ManifestLab
+import Provisioning
 import StrictYAML
 
 /// Has Ansible read a profile's inventories and playbooks, without a machine and without a network.

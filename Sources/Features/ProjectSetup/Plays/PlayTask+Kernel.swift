@@ -1,4 +1,4 @@
-import LabInfrastructure
+import Provisioning
 
 extension PlayTask {
     /// What the task does that needs the machine's own kernel, such as "set vm.swappiness"; nil if a container can run it.

@@ -1,5 +1,5 @@
 import Basics
-import LabInfrastructure
+import Provisioning
 
 /// A script that runs before the plays, and adapts a Debian machine to plays that were written for another system.
 struct Preparation {

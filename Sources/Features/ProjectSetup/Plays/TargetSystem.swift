@@ -1,4 +1,4 @@
-import LabInfrastructure
+import Provisioning
 import Runbooks
 import StrictYAML
 

@@ -1,4 +1,4 @@
-import LabInfrastructure
+import Provisioning
 
 /// The Ansible that a new profile asks for.
 struct AnsibleChoice {

@@ -1,6 +1,6 @@
 import DrillManifest
 import Foundation
-import LabInfrastructure
+import Provisioning
 import Runbooks
 
 /// The Ansible setup that `drillctl init` finds in a repository: inventory, playbooks and target system, with alternatives.

@@ -1,6 +1,6 @@
 import DrillManifest
 import Foundation
-import LabInfrastructure
+import Provisioning
 import Runbooks
 
 /// A file or folder that may be production's inventory.

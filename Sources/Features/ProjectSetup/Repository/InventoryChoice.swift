@@ -1,5 +1,5 @@
 import DrillManifest
-import LabInfrastructure
+import Provisioning
 import Runbooks
 
 /// The inventory that `drillctl init` takes for production's, and why it took no other.

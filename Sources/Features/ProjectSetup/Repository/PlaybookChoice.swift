@@ -1,5 +1,5 @@
 import Basics
-import LabInfrastructure
+import Provisioning
 
 /// The playbooks that build the lab, chosen first by what they do and then by their names.
 struct PlaybookChoice {

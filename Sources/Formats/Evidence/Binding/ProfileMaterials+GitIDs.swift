@@ -7,15 +7,17 @@ extension ProfileMaterials {
 
     /// Folders of `Sources/` that no verdict depends on; a change in any other one outdates the verdicts.
     package static let bystanders = [
-        "Features/Forward", "Features/GameDay", "Features/Watch", "Judging/Gate", "Judging/Report",
+        "Features/Forward", "Features/GameDay", "Features/GatePlanning", "Features/Watch", "Judging/Gate",
+        "Judging/Report",
         "Programs/drill-gate", "Programs/drillctl",
     ]
     /// The ``bystanders`` in a commit of version 1.7 or older, whose `Sources/` has no layer folders.
     private static let olderBystanders = ["GameDay", "Gate", "LiveLab", "Report", "drill-gate", "drillctl"]
 
-    /// The folders with the drills that are written in Swift; the last one is for commits of 1.7 and older.
+    /// The folders with the drills that are written in Swift; the last two are for commits of older versions.
     private static let drills = [
-        "Drills", "Sources/Labs/DrillKit/Experiments", "Sources/DrillKit/Experiments",
+        "Drills", "Sources/Labs/ProfileLab/Experiments", "Sources/Labs/DrillKit/Experiments",
+        "Sources/DrillKit/Experiments",
     ]
 
     /// Whether a path, relative to the project, belongs to a part.

@@ -1,10 +1,10 @@
 import Basics
 package import DrillEngine
+import FaultsAndProbes
 import Foundation
-import LabComponents
-import LabInfrastructure
 import Machines
-package import ManifestRuntime
+package import ManifestLab
+import Provisioning
 import Runbooks
 import Surveys
 

@@ -2,10 +2,10 @@ import DrillEngine
 import DrillManifest
 package import Evidence
 import Foundation
-import LabInfrastructure
 import Ledger
 import Machines
-package import ManifestRuntime
+package import ManifestLab
+import Provisioning
 package import Surveys
 
 /// Builds the table that shows which job saves, and which drill restores, each part of a lab's data.

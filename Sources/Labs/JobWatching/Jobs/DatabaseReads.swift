@@ -1,6 +1,6 @@
 import EmbeddedPython
-import LabComponents
-import LabInfrastructure
+import FaultsAndProbes
+import Provisioning
 
 /// How often the tables of one database have been read, as its server counts that.
 struct DatabaseReads {

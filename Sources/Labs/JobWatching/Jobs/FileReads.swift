@@ -1,6 +1,6 @@
 import EmbeddedPython
-import LabComponents
-import LabInfrastructure
+import FaultsAndProbes
+import Provisioning
 
 /// Watches which of some files are read in a scratch lab.
 package struct FileReads {

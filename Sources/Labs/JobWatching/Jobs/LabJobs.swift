@@ -1,10 +1,10 @@
 import Basics
 package import DrillEngine
 import DrillManifest
-import LabComponents
-import LabInfrastructure
+import FaultsAndProbes
 package import Machines
-package import ManifestRuntime
+package import ManifestLab
+import Provisioning
 package import Surveys
 
 /// Runs the scheduled jobs of a manifest's lab to see what they save, with the same method as `DataCoverage`.

@@ -1,8 +1,8 @@
 import Basics
 import DrillEngine
+import FaultsAndProbes
 import Foundation
-import LabComponents
-import ManifestRuntime
+import ManifestLab
 package import Runbooks
 import StrictYAML
 import Surveys

@@ -1,5 +1,5 @@
 import Basics
-import LabInfrastructure
+import Provisioning
 import Surveys
 
 /// What a job has written, and is still there after its end.

@@ -1,4 +1,4 @@
-package import LabComponents
+package import FaultsAndProbes
 import Runbooks
 import StrictYAML
 package import Surveys

@@ -1,11 +1,11 @@
 import Boundary
 package import DrillEngine
 import DrillManifest
+package import FaultsAndProbes
 import Foundation
-package import LabComponents
-import LabInfrastructure
 import Machines
-package import ManifestRuntime
+package import ManifestLab
+import Provisioning
 import Runbooks
 package import Surveys
 

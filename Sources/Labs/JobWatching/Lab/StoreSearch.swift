@@ -1,7 +1,7 @@
 import Basics
 import DrillEngine
-import LabComponents
-import LabInfrastructure
+import FaultsAndProbes
+import Provisioning
 import Runbooks
 package import Surveys
 

@@ -2,9 +2,9 @@ import ArgumentParser
 import DrillKit
 import Evidence
 import Foundation
-import LabInfrastructure
 import Machines
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 
 /// Measures restores, cases and changes, in one run.
 struct Bench: AsyncParsableCommand {

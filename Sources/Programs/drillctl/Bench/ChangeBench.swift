@@ -1,8 +1,8 @@
-import DrillKit
+import Environments
 import Evidence
 import Foundation
 import Machines
-import ManifestRuntime
+import ManifestLab
 import Watch
 
 /// Measures what an operator waits for after an edit: the line of `drillctl watch`, and the verdict of `drillctl apply`.

@@ -1,10 +1,10 @@
 import Boundary
-import DrillKit
+import Environments
 import Evidence
 import Foundation
-import LabInfrastructure
 import Machines
-import ManifestRuntime
+import ManifestLab
+import Provisioning
 import Watch
 
 /// Measures the loop of a GitOps project: a restore, and good and bad saves of a ConfigMap in a copy of its root.

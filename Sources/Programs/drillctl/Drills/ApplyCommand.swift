@@ -1,6 +1,6 @@
 import Apply
 import ArgumentParser
-import DrillKit
+import Environments
 import Evidence
 import Judges
 

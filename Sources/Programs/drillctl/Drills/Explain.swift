@@ -1,5 +1,6 @@
 import ArgumentParser
-import DrillKit
+import DrillRunner
+import Environments
 import Foundation
 import Operator
 import Runbooks

@@ -1,6 +1,6 @@
 import ArgumentParser
-import DrillKit
 import DrillRunner
+import Environments
 import Evidence
 import Foundation
 import GameDay

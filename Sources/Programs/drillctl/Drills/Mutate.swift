@@ -1,5 +1,5 @@
 import ArgumentParser
-import DrillKit
+import Environments
 import Evidence
 
 /// Mutation testing for a section of the runbook.

@@ -1,8 +1,8 @@
 import Apply
-import DrillKit
+import Environments
 import Foundation
 import Machines
-import ManifestRuntime
+import ManifestLab
 
 /// Builds the changed lab in the background, so that it is in the cache when the next change needs it as its base.
 ///

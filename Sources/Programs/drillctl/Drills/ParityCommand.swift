@@ -1,9 +1,9 @@
 import ArgumentParser
-import DrillKit
 import DrillRunner
+import Environments
 import Evidence
 import Foundation
-import ManifestRuntime
+import ManifestLab
 
 /// Runs the gate `Parity`, with prod's facts if the operator has them.
 struct ParityCommand: AsyncParsableCommand {

@@ -1,9 +1,9 @@
 import ArgumentParser
 import DNSRules
-import DrillKit
+import Environments
 import Evidence
 import Foundation
-import ManifestRuntime
+import ManifestLab
 
 /// Checks an OpenTofu plan against the rules of the gate `Plan`, without a sandbox.
 struct PlanCheck: ParsableCommand {

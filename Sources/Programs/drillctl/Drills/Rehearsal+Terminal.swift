@@ -1,6 +1,6 @@
 import Apply
-import DrillKit
 import DrillRunner
+import Environments
 
 extension Rehearsal {
     /// Builds the images, and cleans up after Ctrl-C.

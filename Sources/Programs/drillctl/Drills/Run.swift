@@ -1,6 +1,6 @@
 import ArgumentParser
-import DrillKit
 import DrillRunner
+import Environments
 
 /// Runs drills without `swift test`.
 struct Run: AsyncParsableCommand {

@@ -1,4 +1,4 @@
-import DrillKit
+import Environments
 import Foundation
 import Machines
 import Operator

@@ -1,5 +1,5 @@
 import ArgumentParser
-import DrillKit
+import Environments
 import Foundation
 
 /// Saves the default profile, for commands that name none.

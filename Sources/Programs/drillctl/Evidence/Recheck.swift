@@ -1,6 +1,6 @@
 import ArgumentParser
 import Boundary
-import DrillKit
+import Environments
 import Evidence
 import Foundation
 import Judges

@@ -1,9 +1,10 @@
 import ArgumentParser
-import DrillKit
 import DrillRunner
+import Environments
 import Evidence
 import Foundation
 import Machines
+import ProfileLab
 
 /// Searches evidence for secrets.
 struct Secrets: ParsableCommand {

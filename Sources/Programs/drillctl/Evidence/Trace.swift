@@ -1,6 +1,6 @@
 import ArgumentParser
 import Boundary
-import DrillKit
+import Environments
 import Foundation
 
 /// Checks a recorded trace for IP sockets that were opened outside every sandbox.

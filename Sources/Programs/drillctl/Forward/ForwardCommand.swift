@@ -1,10 +1,10 @@
 import ArgumentParser
 import Boundary
-import DrillKit
+import Environments
 import Forward
 import Foundation
-import LabInfrastructure
 import Machines
+import Provisioning
 
 #if canImport(System)
     import System

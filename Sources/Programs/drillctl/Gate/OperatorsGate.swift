@@ -1,10 +1,12 @@
 import ArgumentParser
-import DrillKit
 import DrillRunner
+import Environments
 import Evidence
 import Foundation
 import Gate
+import GatePlanning
 import Machines
+import ProfileLab
 
 /// The command `drillctl gate`, which decides as CI does, and can also run missing drills and sign approvals.
 struct OperatorsGate: AsyncParsableCommand {
@@ -98,7 +100,9 @@ struct OperatorsGate: AsyncParsableCommand {
     /// Runs `Apply` if it is missing, and otherwise all missing drills and checks; returns whether they passed.
     private func passes(_ shortfall: Shortfall) async throws -> Bool {
         guard !shortfall.items.isEmpty else { return true }
-        let plan = try await GateRun(of: shortfall, mayDiffer: losses.mayDiffer)
+        let plan = try await GatePlan(of: shortfall, mayDiffer: losses.mayDiffer) {
+            try await $0.buildingImages()
+        }
         defer { plan.close() }
         answer(plan.forecast)
         return try await plan.passes()

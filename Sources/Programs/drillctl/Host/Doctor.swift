@@ -1,8 +1,10 @@
 import ArgumentParser
-import DrillKit
+import Environments
 import Evidence
 import Foundation
+import HostDoctor
 import Machines
+import ProfileLab
 
 /// Reports what this host lacks.
 struct Doctor: AsyncParsableCommand {

@@ -1,7 +1,8 @@
-import DrillKit
+import Environments
 import Evidence
 import Foundation
 import Machines
+import ProfileLab
 
 /// A report of how far each stage got on this host, for somebody who debugs a failure without access to the host.
 struct DoctorReport {

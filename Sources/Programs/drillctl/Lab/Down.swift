@@ -1,5 +1,5 @@
 import ArgumentParser
-import DrillKit
+import Environments
 import Machines
 
 /// Ends the lab that `up` or `watch` started.

@@ -1,9 +1,9 @@
 import Boundary
 import ContainerProvider
-import DrillKit
+import Environments
 import Foundation
 import Machines
-import ManifestRuntime
+import ManifestLab
 
 /// A request to resume a failed build, with the name of the provider that is wanted.
 typealias ResumeRequest = LabRequest<String, SupervisorReport>

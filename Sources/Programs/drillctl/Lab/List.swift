@@ -1,5 +1,5 @@
 import ArgumentParser
-import DrillKit
+import Environments
 import Evidence
 import Foundation
 import Machines

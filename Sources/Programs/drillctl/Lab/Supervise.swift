@@ -1,10 +1,10 @@
 import ArgumentParser
 import Boundary
-import DrillKit
+import Environments
 import Evidence
 import Foundation
 import Machines
-import ManifestRuntime
+import ManifestLab
 
 /// The hidden command that `up` starts as a supervisor: it owns one sandbox until it is told to end.
 struct Supervise: AsyncParsableCommand {

@@ -1,12 +1,12 @@
 import ArgumentParser
 import Boundary
-import DrillKit
 import DrillRunner
+import Environments
 import Evidence
 import Foundation
 import Gate
 import Machines
-import ManifestRuntime
+import ManifestLab
 import ProjectSetup
 import Runbooks
 import StrictYAML

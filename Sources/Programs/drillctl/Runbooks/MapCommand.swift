@@ -1,7 +1,7 @@
 import ArgumentParser
-import DrillKit
+import Environments
 import Foundation
-import ManifestRuntime
+import ManifestLab
 import Runbooks
 
 /// Commands about RECOVERY_MAP.md.

@@ -1,9 +1,10 @@
 import Boundary
-import DrillKit
+import Environments
 import Foundation
 import Machines
-import ManifestRuntime
+import ManifestLab
 import Operator
+import ProfileLab
 import Runbooks
 import StrictYAML
 

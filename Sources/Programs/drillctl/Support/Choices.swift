@@ -1,5 +1,5 @@
 import ArgumentParser
-import DrillKit
+import Environments
 
 /// The options `--profile` and `--provider`, for every command that needs a profile's lab.
 struct ProfileChoice: ParsableArguments {

@@ -1,4 +1,4 @@
-import DrillKit
+import Environments
 import Foundation
 
 /// A second instance of this program, in a session of its own, so that neither a closed terminal nor Ctrl-C ends it.

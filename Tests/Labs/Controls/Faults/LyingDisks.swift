@@ -1,6 +1,7 @@
 import Machines
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// A power cut on disks that report a flush as done, but keep everything in their volatile cache.
 ///

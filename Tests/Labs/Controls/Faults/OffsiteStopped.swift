@@ -1,4 +1,5 @@
 @testable import DrillKit
+@testable import ProfileLab
 
 /// A fault that strikes when the off-site copies are old, because their box stopped and nobody noticed.
 ///

@@ -1,6 +1,7 @@
 import Machines
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// A machine is lost, and one of its peers in the volume is late to connect to the new one.
 ///

@@ -1,4 +1,5 @@
 @testable import DrillKit
+@testable import ProfileLab
 
 /// A power cut on a database whose `fsync` or `full_page_writes` somebody switched off.
 ///

@@ -1,6 +1,7 @@
 import Machines
 
 @testable import DrillKit
+@testable import ProfileLab
 
 /// Vault's process on one machine hangs: it holds its connections and answers none.
 struct VaultHang: Fault {

@@ -159,7 +159,8 @@ import Testing
     }
 
     /// A real full disk: 2 MB of memory.
-    @Test(.enabled(if: geteuid() == 0, "on purpose: it needs root")) func aFullDiskIsNamedAndNothingHalfIsLeft() async throws {
+    @Test(.enabled(if: geteuid() == 0, "on purpose: it needs root"))
+    func aFullDiskIsNamedAndNothingHalfIsLeft() async throws {
         let root = scratch("small")
         let mount = try Child([
             "sh", "-c",

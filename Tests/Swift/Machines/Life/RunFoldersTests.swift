@@ -58,7 +58,8 @@ import Testing
         #expect(mode == 0o700)
     }
 
-    @Test(.enabled(if: geteuid() == 0, "on purpose: it needs root")) func anotherUsersFolderIsRefused() throws {
+    @Test(.enabled(if: geteuid() == 0, "on purpose: it needs root")) func anotherUsersFolderIsRefused() throws
+    {
         try FileManager.default.createDirectory(
             atPath: scratch("theirs"), withIntermediateDirectories: false,
             attributes: [.posixPermissions: 0o700])
