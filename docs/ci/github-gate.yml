@@ -1,6 +1,14 @@
 # .github/workflows/gate.yml: whether a pull request is covered by evidence.
 # `pull_request_target` takes this file and the gate from the base; the change is checked out as data and never run.
 # In a public repository, an Actions policy must allow `pull_request_target`.
+#
+# This builds the gate from the base. In your own project, install the package instead. Add a key (docs/guides/07-gate.md),
+# protect the base branch, and set these repository variables, which a pull request cannot change:
+#   EVIDENCE_URL    the address of the archive
+#   EVIDENCE_HEAD   the output of `drillctl head`
+#   GATE_DECIDED    the digest that you approved. Empty it when the change is merged or abandoned, or the same files
+#                   would pass again.
+# To refuse pull requests from forks, remove the line `allow-unsafe-pr-checkout`.
 name: gate
 on: pull_request_target
 permissions:
