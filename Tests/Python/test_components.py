@@ -33,7 +33,7 @@ def test_a_job_is_quoted_with_its_error_and_not_with_its_progress(output, words)
 def test_a_script_without_a_process_has_died_if_it_starts_a_daemon(text, state, tmp_path, monkeypatch):
     (tmp_path / "app").write_text(f"#!/bin/sh\n{text}\n")
     monkeypatch.setattr(services, "script_of", lambda unit: str(tmp_path / "app"))
-    assert services.unit_state({"ActiveState": "active", "SubState": "exited"}) == state
+    assert services.unit_state({"ActiveState": "active", "SubState": "exited"}, set()) == state
 
 
 @pytest.mark.parametrize(
