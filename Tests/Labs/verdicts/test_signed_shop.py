@@ -1,4 +1,4 @@
-"""The shop as seven releases wrote it, each with an evidence branch: it verifies, and passes again."""
+"""The shop as eight releases wrote it, each with an evidence branch: it verifies, and passes again."""
 
 import os
 import re
@@ -9,7 +9,7 @@ import pytest
 
 RELEASED = Path(__file__).parents[2] / "Released"
 #: Verdicts count for 40 days, so the gate is asked on the day after the newest of these.
-NEXT_DAY = "2027-01-05"
+NEXT_DAY = "2027-01-06"
 
 pytestmark = [pytest.mark.lab(minutes=8), pytest.mark.usefixtures("release")]
 
@@ -54,7 +54,7 @@ def test_its_bad_night_is_reported_and_passes_again(shell):
     assert "3 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" run RedisIsDown --bad-night')
 
 
-@pytest.mark.parametrize("shell", bundles("baseline", "quiet", "effects", "answers"), indirect=True)
+@pytest.mark.parametrize("shell", bundles("baseline", "quiet", "effects", "answers", "outages"), indirect=True)
 def test_its_failure_is_reported_and_its_other_drills_pass_again(shell):
     run = shell("""grep -lE '"cause" ?: ?"section"' evidence/*/RedisIsDown/*/verdict.json""").split("/")[1]
     assert "redis-cache.service" in shell(f'"$DRILLCTL" report --run {run} --out ../report.html; cat ../report.html')
@@ -62,7 +62,7 @@ def test_its_failure_is_reported_and_its_other_drills_pass_again(shell):
     assert shell("git status --porcelain") == ""
 
 
-@pytest.mark.parametrize("shell", bundles("quiet", "effects", "answers"), indirect=True)
+@pytest.mark.parametrize("shell", bundles("quiet", "effects", "answers", "outages"), indirect=True)
 def test_its_harmless_change_still_passes(shell):
     assert "1 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" apply --base origin/main')
 
