@@ -111,11 +111,19 @@ class Place:
                 names |= set(re.findall(r"[^/\n]+\.service", Path(f"/proc/{pid}/cgroup").read_text()))
         return names
 
+    def is_retired(self, engine: str) -> bool:
+        """Whether Docker is stopped and disabled. The file of its socket then stays until the next boot."""
+        if engine != "docker" or not self.has_systemd:
+            return False
+        lines = self.ask("systemctl", "show", "--property=ActiveState,UnitFileState", "docker.service", "docker.socket")
+        states = {line.partition("=")[2] for line in lines.split()}
+        return bool(states) and states <= {"inactive", "disabled", "masked"}
+
     def containers(self) -> list[Json]:
         found = []
         for engine in self.engines:
             listed = self.run(engine, "ps", "--all", "--quiet")
-            if listed.returncode:
+            if listed.returncode and not self.is_retired(engine):
                 self.silent_engines[engine] = " ".join(listed.stderr.split()) or f"exit {listed.returncode}"
             elif ids := listed.stdout.split():
                 found += [one | {"engine": engine} for one in json.loads(self.ask(engine, "inspect", *ids) or "[]")]
