@@ -4,6 +4,7 @@ PLACE is the folder in which their programs will look for their files.
 """
 
 import asyncio
+import os
 import sys
 from pathlib import Path
 
@@ -31,3 +32,5 @@ async def install(prefix: Path, place: str, cache: Path, specs: list[str]) -> No
 
 if __name__ == "__main__":
     asyncio.run(install(Path(sys.argv[1]), sys.argv[2], Path(sys.argv[3]), sys.argv[4:]))
+    # A thread of rattler may still call Python, and crashes it if it is shutting down (PyO3/pyo3-async-runtimes#40).
+    os._exit(0)
