@@ -76,6 +76,16 @@ def take_step(kube: Kube, project: Project, item: Object, last: Object) -> None:
         is_idle = not item.get("operation") and operation.get("phase") in (None, "Succeeded")
         if needs_sync(item, last["outdated"]) or last["owesSync"] and is_idle and is_synced(item):
             start_sync(kube, item)
+        wake_for_missed_sync(kube, item, last)
+
+
+def wake_for_missed_sync(kube: Kube, item: Object, last: Object) -> None:
+    """Argo CD can overwrite a request for a sync in its own cache, and then sees it only at the next refresh."""
+    if not item.get("operation") or dig(item, "status", "operationState"):
+        last.pop("askedAt", None)
+    elif abs(time.time() - last.setdefault("askedAt", time.time())) > 5:
+        refresh(kube, item)
+        last["askedAt"] = time.time()
 
 
 def has_run_hooks(item: Object, operation: Object) -> bool:

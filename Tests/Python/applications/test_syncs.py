@@ -74,6 +74,21 @@ def test_only_the_sync_of_an_earlier_save_is_ended_again_if_it_still_runs(advanc
 
 
 @pytest.mark.parametrize(
+    ("state", "seconds", "refreshes"),
+    [(None, [0, 4], 0), (None, [0, 6, 7], 1), (None, [0, 6, 12], 2), (operation("Running", "old"), [0, 60], 0)],
+)
+def test_argo_cd_is_woken_if_it_does_not_begin_a_requested_sync(monkeypatch, state, seconds, refreshes):
+    item = {"kind": "Application", "operation": {"sync": {}}, "status": {"operationState": state}}
+    last = {"wanted": "old", "inputs": "old", "outdated": None, "owesSync": False}
+    monkeypatch.setattr(sync, "wanted", lambda *_: "old")
+    monkeypatch.setattr(sync, "refresh", Mock())
+    for second in seconds:
+        monkeypatch.setattr(sync, "time", Mock(time=Mock(return_value=1000 + second)))
+        sync.take_step(Mock(), Mock(), item, last)
+    assert sync.refresh.call_count == refreshes
+
+
+@pytest.mark.parametrize(
     ("base", "edited", "counts"),
     [("job.yaml", "app/job.yaml", True), ("job.yaml", "other.yaml", False), ("../other.yaml", "other.yaml", True)],
 )
