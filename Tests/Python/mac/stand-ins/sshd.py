@@ -3,6 +3,7 @@
 import asyncio
 import os
 import socket
+from contextlib import suppress
 from subprocess import PIPE
 
 import asyncssh
@@ -20,8 +21,10 @@ async def run(session):
     given = await session.stdin.read()
     command = await asyncio.create_subprocess_shell(session.command, stdin=PIPE, stdout=PIPE, stderr=PIPE)
     out, err = await command.communicate(given)
-    session.stdout.write(out)
-    session.stderr.write(err)
+    # Ctrl-C closes a session early. That must not end the connection, which other sessions share.
+    with suppress(BrokenPipeError):
+        session.stdout.write(out)
+        session.stderr.write(err)
     session.exit(command.returncode)
 
 
