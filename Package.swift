@@ -98,7 +98,7 @@ let package = Package(
         .executable(name: "drill-gate", targets: ["drill-gate"]),
         .executable(name: "ledger-client", targets: ["ledger-client"]),
         .executable(name: "keyless", targets: ["keyless"]),
-        .library(name: "DrillTesting", targets: ["DrillTesting", "DrillKit", "LabInfrastructure"]),
+        .library(name: "DrillTesting", targets: ["DrillTesting", "DrillKit"]),
     ],
     // A build takes only fixes of the tested releases.
     dependencies: [
@@ -263,8 +263,6 @@ let package = Package(
                 "ContainerProvider", "DrillEngine", "DrillManifest", "Environments", "Evidence", "HostDoctor",
                 "Machines", "ProfileLab", "QEMUProvider",
             ]),
-        module("DrillComponents", in: "Released", ["FaultsAndProbes", "ManifestLab", "Provisioning"]),
-        module("LabInfrastructure", in: "Released", ["Provisioning"]),
 
         module("DrillTesting", in: "Programs", ["Apply", "DrillKit", "DrillRunner", "Evidence", "Machines"]),
         program("prefetch", ["ContainerProvider", "DrillManifest", "PinnedTools", "Machines"]),
@@ -282,13 +280,6 @@ let package = Package(
 
         .testTarget(
             name: "Drills", dependencies: ["DrillKit", "DrillTesting"], path: "Drills", swiftSettings: strict),
-        // The suites of the first release, which must go on compiling. It is no test target, so they never run.
-        .target(
-            name: "ReleasedDrills",
-            dependencies: [
-                "Boundary", "DrillComponents", "DrillKit", "DrillTesting", "Evidence", "LabInfrastructure",
-                "Ledger", "Operator",
-            ], path: "Tests/Released/Drills", swiftSettings: strict),
         .testTarget(
             name: "Controls",
             dependencies: [
@@ -380,11 +371,6 @@ let package = Package(
 // SwiftPM links all tests into one program, so some can only be built without the others if those are not there.
 // DRILLS_ONLY is 1 for the drills, 0 for all, or the name of a module for its tests. Who names a profile means the drills.
 if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_PROFILE"].map({ _ in "1" }) {
-    // These tests had other names in earlier releases.
-    let renamed = [
-        "DrillComponents": "ManifestLab", "ManifestRuntime": "ManifestLab", "DrillKit": "ProfileLab",
-    ]
-    let only = renamed[only] ?? only
     if only == "1" {
         package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
     } else if package.targets.contains(where: { $0.name == only + "Tests" }) {

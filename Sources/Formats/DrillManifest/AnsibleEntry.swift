@@ -2,13 +2,13 @@ import StrictYAML
 
 extension ProfileManifest {
     /// The Ansible that the operator has.
-    public struct Ansible: Sendable {
+    package struct Ansible: Sendable {
         /// The packages that pip installs, including `ansible-core` if the manifest names its version.
-        public var packages: [String] = []
+        package var packages: [String] = []
         /// The file that lists its roles and collections, relative to the profile's files.
-        public var requirements: String?
+        package var requirements: String?
         /// The path of `ansible.cfg`, relative to the profile's files.
-        public var configuration: String?
+        package var configuration: String?
         /// The tasks to skip, each given by its own name or by its module's name (with or without the collection).
         package var leaveOut: [String] = []
 

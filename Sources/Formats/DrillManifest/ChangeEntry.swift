@@ -1,33 +1,33 @@
 import Basics
 import Runbooks
-public import StrictYAML
+package import StrictYAML
 
 extension ProfileManifest {
     /// How an edit of certain files of the profile is applied to production (docs/reference/changes.md).
-    public struct ChangeEntry: Sendable {
+    package struct ChangeEntry: Sendable {
         /// A harmless edit, which `drillctl bench` times.
-        public struct Example: Sendable {
+        package struct Example: Sendable {
             /// The file, relative to the profile's files.
-            public let file: String
+            package let file: String
             /// The line that is appended to it.
-            public let append: String
+            package let append: String
         }
 
         /// How long a store may go without acknowledging a write, unless an entry says otherwise.
-        public static let usualOutage = Duration.seconds(30)
+        package static let usualOutage = Duration.seconds(30)
 
         /// What is done, in a few words.
-        public let name: String
+        package let name: String
         /// The steps that apply the edit, written like those under `provision`.
-        public let apply: [YAMLNode]
+        package let apply: [YAMLNode]
         /// The probes that show soonest whether the edit did harm.
-        public let probes: [String]
+        package let probes: [String]
         /// The command that prints the log lines which explain a failure.
-        public let logs: YAMLNode?
+        package let logs: YAMLNode?
         /// How long a store may go without acknowledging a write while the edit is applied.
-        public let outage: Duration
+        package let outage: Duration
         /// An edit to time.
-        public let example: Example?
+        package let example: Example?
         private let paths: [String]
 
         init(_ node: YAMLNode, probes known: [String], files: ProfileFiles) throws {
@@ -52,6 +52,6 @@ extension ProfileManifest {
         }
 
         /// Whether one of the entry's `paths` matches a path that is relative to the profile's files.
-        public func covers(_ path: String) -> Bool { paths.contains { Glob.matches($0, path) } }
+        package func covers(_ path: String) -> Bool { paths.contains { Glob.matches($0, path) } }
     }
 }

@@ -1,15 +1,15 @@
-public import Foundation
+package import Foundation
 
 extension Checkout {
     /// The profile to use when none is named or chosen.
-    public static let defaultProfile = "lab"
+    package static let defaultProfile = "lab"
 
     /// The file in which `drillctl use` remembers a choice; git ignores it.
     private var choiceFile: String { "\(kind == .repository ? profiles : stateFolder)/.drill-profile" }
     private var profiles: String { "\(path)/\(kind == .repository ? "drills" : "Fixtures")" }
 
     /// The names of all profiles, sorted: the folders with a manifest or with a sandbox inventory.
-    public var profileNames: [String] {
+    package var profileNames: [String] {
         let files = FileManager.default
         return ((try? files.contentsOfDirectory(atPath: profiles)) ?? []).sorted().filter { name in
             [ProfileManifest.fileName, "inventory/sandbox/hosts.yml"].contains {
@@ -21,7 +21,7 @@ extension Checkout {
     /// The folder of a profile.
     ///
     /// - Throws: ``DrillError`` with the names of those there are.
-    public func folder(ofProfile name: String) throws -> String {
+    package func folder(ofProfile name: String) throws -> String {
         guard profileNames.contains(name) else {
             throw DrillError(
                 "there is no profile `\(name)` in \(profiles)", lastSeen: "profiles: \(profileNames)",
@@ -33,7 +33,8 @@ extension Checkout {
     /// The profile that DRILL_PROFILE names, else the one that was remembered, else ``defaultProfile``.
     ///
     /// A user's own repository has no default profile, so its first profile is used instead.
-    public func chosenProfile(environment: [String: String] = ProcessInfo.processInfo.environment) -> String {
+    package func chosenProfile(environment: [String: String] = ProcessInfo.processInfo.environment) -> String
+    {
         let remembered = try? String(contentsOfFile: choiceFile, encoding: .utf8)
         return [environment["DRILL_PROFILE"], remembered?.trimmingCharacters(in: .whitespacesAndNewlines)]
             .compactMap(\.self).first { !$0.isEmpty } ?? (kind == .repository ? profileNames.first : nil)
@@ -41,7 +42,7 @@ extension Checkout {
     }
 
     /// Remembers the profile to use when none is named; nil forgets the choice.
-    public func remember(profile name: String?) throws {
+    package func remember(profile name: String?) throws {
         guard let name else {
             guard FileManager.default.fileExists(atPath: choiceFile) else { return }
             return try FileManager.default.removeItem(atPath: choiceFile)

@@ -1,7 +1,7 @@
-public import Foundation
+package import Foundation
 
 /// The project that the drills run from: where its profiles and RECOVERY_MAP.md are.
-@_documentation(visibility: internal) public struct Checkout: Sendable {
+package struct Checkout: Sendable {
     /// The kinds of project.
     package enum Kind: Sendable {
         /// A clone of this package, with its profiles in `Fixtures/`.
@@ -13,7 +13,7 @@ public import Foundation
     }
 
     /// Its top folder.
-    public let path: String
+    package let path: String
     package let kind: Kind
     /// For an example that was chosen from a clone of this package, the top folder of that clone.
     var enclosingClone: String?
@@ -21,7 +21,7 @@ public import Foundation
     /// Finds the project: the one in DRILL_ROOT, else the one that contains `folder` or that its repository links to.
     ///
     /// - Throws: ``DrillError`` if there is none.
-    public init(
+    package init(
         from folder: String = FileManager.default.currentDirectoryPath,
         environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws {
@@ -74,7 +74,7 @@ public import Foundation
     package var isSourceOfThisProgram: Bool { kind == .sources && Installation.share == nil }
 
     /// The path of RECOVERY_MAP.md.
-    public var recoveryMap: String { "\(path)/RECOVERY_MAP.md" }
+    package var recoveryMap: String { "\(path)/RECOVERY_MAP.md" }
 
     /// The folder for `evidence/`: the project, the clone around an example, or an installation's XDG state folder.
     package var stateFolder: String {
@@ -90,10 +90,10 @@ public import Foundation
     }
 
     /// The folder in which Ansible finds the guard's collection.
-    public var ansibleCollections: String { "\(kind == .repository ? Installation.folder : path)/Ansible" }
+    package var ansibleCollections: String { "\(kind == .repository ? Installation.folder : path)/Ansible" }
 
     /// A path inside the checkout, relative to it.
-    public func relativePath(of file: String) -> String {
+    package func relativePath(of file: String) -> String {
         file.hasPrefix(path + "/") ? String(file.dropFirst(path.count + 1)) : file
     }
 }

@@ -1,28 +1,28 @@
 import Foundation
-public import StrictYAML
+package import StrictYAML
 
 extension ProfileManifest {
     /// The hosts that the lab may download from during provisioning and during drills (docs/reference/downloads.md).
-    public struct DownloadsEntry: Sendable {
+    package struct DownloadsEntry: Sendable {
         /// One item of `hosts` or `mirrors`.
-        public struct Source: Sendable {
+        package struct Source: Sendable {
             /// A lowercase host name, in which `*` is a wildcard, or a mirror's IPv4 address.
-            public let host: String
+            package let host: String
             /// The ports that may be reached there.
-            public let ports: [Int]
+            package let ports: [Int]
             /// Where the manifest names it.
-            public let node: YAMLNode
+            package let node: YAMLNode
         }
 
         /// The name under which a sandbox reaches the loopback of its host.
-        public static let hostLoopback = "host.internal"
+        package static let hostLoopback = "host.internal"
         /// The ports of a source that names none.
-        public static let defaultPorts = [80, 443]
+        package static let defaultPorts = [80, 443]
 
         /// The names that may be reached at public addresses.
-        public let hosts: [Source]
+        package let hosts: [Source]
         /// The servers that may also be at a private or loopback address.
-        public let mirrors: [Source]
+        package let mirrors: [Source]
         /// The ``hosts`` that stay reachable after the lab is built.
         package let duringDrills: [Source]
 

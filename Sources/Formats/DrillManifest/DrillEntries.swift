@@ -1,17 +1,17 @@
 package import Runbooks
-public import StrictYAML
+package import StrictYAML
 
 extension ProfileManifest {
     /// One drill.
-    public struct DrillEntry: Sendable {
+    package struct DrillEntry: Sendable {
         /// Its name in RECOVERY_MAP.md.
-        public let name: String
+        package let name: String
         /// What goes wrong, in one sentence.
-        public let breaks: String
+        package let breaks: String
         /// How long one step of its section may take.
-        public let stepTimeout: Duration
+        package let stepTimeout: Duration
         /// Its cases.
-        public let cases: [CaseEntry]
+        package let cases: [CaseEntry]
         /// Why the machines are not restarted after its recoveries; nil if they are.
         package let skipRestart: String?
 
@@ -38,33 +38,33 @@ extension ProfileManifest {
     }
 
     /// One case of a drill.
-    public struct CaseEntry: Sendable {
+    package struct CaseEntry: Sendable {
         /// Its name in RECOVERY_MAP.md.
-        public let name: String
+        package let name: String
         /// The actions that take a backup while clients write.
-        public let backup: [YAMLNode]
+        package let backup: [YAMLNode]
         /// The actions before the fault.
-        public let prepare: [YAMLNode]
+        package let prepare: [YAMLNode]
         /// The actions that are the fault.
-        public let inject: [YAMLNode]
+        package let inject: [YAMLNode]
         /// The probes that detect the fault, in addition to those that the fault's components bring.
-        public let confirm: [YAMLNode]
+        package let confirm: [YAMLNode]
         /// The probes that must hold after the recovery, besides the profile's.
-        public let expect: [YAMLNode]
+        package let expect: [YAMLNode]
         /// The capabilities that it needs.
-        public let needs: [YAMLNode]
+        package let needs: [YAMLNode]
         /// The stores that must take a write after the fault, before the section begins.
-        public let keepsWorking: Set<String>
+        package let keepsWorking: Set<String>
         /// The stores that may lose the writes since the backup or, without a backup, the writes that a replica lacks.
-        public let allowedLoss: Set<String>
+        package let allowedLoss: Set<String>
         /// The stores whose writes between the fault and the restore may be gone.
         package let discards: Set<String>
         /// What the recovery is meant to change, as the survey names it.
         package let mayDiffer: [String]
         /// Words that a step of the section must print.
-        public let mustReport: String?
+        package let mustReport: String?
         /// How the lab recovers by itself, without the runbook section.
-        public let healsItself: String?
+        package let healsItself: String?
         /// The production backups that the runbook section restores, keyed by their names in the sandbox.
         package let realBackups: [YAMLMapping.Entry]
         /// The settings for the case's bad night.

@@ -1,16 +1,16 @@
-public import StrictYAML
+package import StrictYAML
 
 extension ProfileManifest {
     /// The real system, which no sandbox may reach.
-    public struct Production: Sendable {
+    package struct Production: Sendable {
         /// Its networks, as nodes so that a bad one is reported by its line.
-        public let networks: [YAMLNode]
+        package let networks: [YAMLNode]
         /// Its host names; `*` stands for any part.
-        public let names: [String]
+        package let names: [String]
         /// How often it takes its backups.
-        public let backupEvery: Duration?
+        package let backupEvery: Duration?
         /// Production's Ansible inventory, relative to the profile's files; `drillctl init` derives the sandbox's from it.
-        public let inventory: String?
+        package let inventory: String?
 
         init(_ node: YAMLNode) throws {
             let keys = try node.mapping(keys: ["networks", "names", "backupEvery", "inventory"])
@@ -22,19 +22,19 @@ extension ProfileManifest {
     }
 
     /// One machine.
-    public struct MachineEntry: Sendable {
+    package struct MachineEntry: Sendable {
         /// Its host name.
-        public let name: String
+        package let name: String
         /// Further names of the machine; `*.example.org` stands for all names below `example.org`.
-        public let aliases: [String]
+        package let aliases: [String]
         /// The production addresses that are replaced by this machine's address in the files that a sandbox gets.
-        public let replaces: [String]
+        package let replaces: [String]
         /// The number of processors that the machine has as a VM.
-        public let cpus: Int
+        package let cpus: Int
         /// Its memory in mebibytes.
-        public let memoryMB: Int
+        package let memoryMB: Int
         /// Its further disks.
-        public let disks: [Disk]
+        package let disks: [Disk]
 
         static func all(in node: YAMLNode, schema: Version) throws -> [MachineEntry] {
             let entries = try node.entries()
@@ -69,11 +69,11 @@ extension ProfileManifest {
     }
 
     /// A blank disk of a machine, for its plays to partition and format.
-    public struct Disk: Sendable {
+    package struct Disk: Sendable {
         /// Its path, such as `/dev/sdb`.
-        public let device: String
+        package let device: String
         /// Its size in mebibytes.
-        public let sizeMB: Int
+        package let sizeMB: Int
 
         init(_ node: YAMLNode) throws {
             let keys = try node.mapping(keys: ["device", "size"])
@@ -84,21 +84,21 @@ extension ProfileManifest {
     }
 
     /// What every machine starts from.
-    public struct Image: Sendable {
+    package struct Image: Sendable {
         /// The Debian release.
-        public var debian = "bookworm"
+        package var debian = "bookworm"
         /// The user as whom the operator logs in by SSH, and who has sudo.
-        public var user = "pi"
+        package var user = "pi"
         /// Further users with the same key and rights, as whom an inventory logs in.
         package var furtherUsers: [String] = []
         /// All users who can log in.
         package var users: [String] { [user] + furtherUsers }
         /// Debian's packages, beyond those that every machine has.
-        public var packages: [String] = []
+        package var packages: [String] = []
         /// Debian's packages that apt finds in the sandbox, and that only a play or a runbook installs.
         package var offers: [String] = []
         /// The size of a VM's disk in mebibytes.
-        public var diskMB = 8192
+        package var diskMB = 8192
 
         init() {}
 
@@ -126,9 +126,9 @@ extension ProfileManifest {
     }
 
     /// A package of conda-forge.
-    public struct Tool: Sendable {
+    package struct Tool: Sendable {
         /// Who gets a tool.
-        public enum User: String, Sendable, CaseIterable {
+        package enum User: String, Sendable, CaseIterable {
             /// Every machine, in `/usr/local/bin`.
             case machines
             /// The operator, in `/tools`.
@@ -136,21 +136,21 @@ extension ProfileManifest {
         }
 
         /// The package's name.
-        public let name: String
+        package let name: String
         /// Its exact version.
-        public let version: String
+        package let version: String
         /// Who gets it.
-        public let users: Set<User>
+        package let users: Set<User>
         /// Whether the tool is only for the gate `Plan`, so that drills still run if it cannot be downloaded.
         package let isForPlans: Bool
         /// The programs to take from it; nil for all.
-        public let programs: [String]?
+        package let programs: [String]?
         /// Where it comes from on arm64, if not from conda-forge.
-        public let arm64: Release?
+        package let arm64: Release?
         /// The packages that the tool needs, as `NAME=VERSION`; with any, machines get the whole tool in `/opt/NAME`.
         package let libraries: [String]
         /// Where it is named, for errors.
-        public let node: YAMLNode
+        package let node: YAMLNode
 
         package init(_ node: YAMLNode) throws {
             let keys = try node.mapping(keys: ["conda", "for", "programs", "arm64", "libraries"])
@@ -178,15 +178,15 @@ extension ProfileManifest {
     }
 
     /// The operator's side of the sandbox.
-    public struct OperatorSide: Sendable {
+    package struct OperatorSide: Sendable {
         /// The environment variables of every command of the operator.
-        public var environment: [String: String] = [:]
+        package var environment: [String: String] = [:]
         /// The lab's certificate authority, inside the sandbox.
-        public var authority: String?
+        package var authority: String?
         /// The file of manual steps, relative to the profile's folder.
-        public var manualSteps: String?
+        package var manualSteps: String?
         /// What `drillctl forward` offers unless told otherwise, each as `HOST:PORT` or `LOCAL:HOST:PORT`.
-        public var forwards: [String] = []
+        package var forwards: [String] = []
 
         init() {}
 

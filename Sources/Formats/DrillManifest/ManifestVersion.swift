@@ -109,7 +109,7 @@ extension ProfileManifest {
 
 extension ProfileManifest {
     /// A manifest's `schema` in the public API; it gets no new case, since programs may switch over it.
-    public enum Schema: Int, Sendable, CaseIterable {
+    package enum Schema: Int, Sendable, CaseIterable {
         /// The first.
         case one = 1
         /// The second, or a newer one.
@@ -117,5 +117,5 @@ extension ProfileManifest {
     }
 
     /// Whether the manifest has the first schema or a later one.
-    public var schema: Schema { version == .one ? .one : .two }
+    package var schema: Schema { version == .one ? .one : .two }
 }

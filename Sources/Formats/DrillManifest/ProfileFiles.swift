@@ -1,13 +1,13 @@
 import Foundation
-public import Runbooks
-public import StrictYAML
+package import Runbooks
+package import StrictYAML
 
 /// The files in a profile's folder or under its `root`; the manifest may name no file outside them.
 ///
 /// A verdict is bound to this folder, so a file outside it could change without outdating anything.
-@_documentation(visibility: internal) public struct ProfileFiles: Sendable {
+package struct ProfileFiles: Sendable {
     /// The folder on this host.
-    public let folder: String
+    package let folder: String
 
     /// In a user's own repository, the files that a sandbox may see; nil if it sees the folder as it is.
     package private(set) var tree: WorkingTree?
@@ -18,7 +18,7 @@ public import StrictYAML
     package internal(set) var bindsClones = false
 
     /// Names a profile's folder.
-    public init(folder: String) { self.folder = folder }
+    package init(folder: String) { self.folder = folder }
 
     /// Finds the files of the profile in `folder`; in a user's own repository, `root` may name the top folder instead.
     init(ofProfile folder: String, root: YAMLNode?) throws {
@@ -38,14 +38,14 @@ public import StrictYAML
     /// The path that a node names, relative to the folder.
     ///
     /// - Throws: `YAMLError` if it leaves the folder or does not exist, with the nearest name that does.
-    public func path(_ node: YAMLNode) throws -> String {
+    package func path(_ node: YAMLNode) throws -> String {
         let written = try node.string()
         // Such a value is reported with the manifest's other TODOs, and stops a run as they do.
         return written.hasPrefix("TODO:") ? written : try path(written, at: node, followsLinks: tree != nil)
     }
 
     /// Decodes the `runbook` key, and checks that the files that it names exist.
-    public func runbook(_ node: YAMLNode?, near document: YAMLNode) throws -> RunbookSettings {
+    package func runbook(_ node: YAMLNode?, near document: YAMLNode) throws -> RunbookSettings {
         var settings = try node.map(RunbookSettings.init) ?? RunbookSettings()
         try settings.lab.read(document.anyMapping(), in: folder)
         // The gate reads these from a commit, where a link is only the name of its target.

@@ -1,15 +1,15 @@
 import Foundation
-public import Runbooks
-public import StrictYAML
+package import Runbooks
+package import StrictYAML
 
 /// A profile's `profile.yml`, decoded strictly (docs/reference/profiles.md).
 ///
 /// Probes, actions and stores stay YAML nodes here: the components that they name decode their own keys.
-@_documentation(visibility: internal) public struct ProfileManifest: Sendable {
+package struct ProfileManifest: Sendable {
     /// The manifest's name in a profile's folder.
-    public static let fileName = "profile.yml"
+    package static let fileName = "profile.yml"
     /// The names that `provider` may have.
-    public static let providers = ["containers", "qemu"]
+    package static let providers = ["containers", "qemu"]
     package static let keys = [
         "schema", "root", "provider", "needs", "production", "machines", "image", "tools", "downloads",
         "ansible", "base", "gitops", "buckets", "images",
@@ -20,37 +20,37 @@ public import StrictYAML
     /// The schema, which decides how the manifest is read and how its drills are judged.
     package let version: Version
     /// The folder that holds the manifest, `parity.yml` and `tools.lock`.
-    public let folder: String
+    package let folder: String
     /// The profile's files, and the check of the paths that the manifest names.
-    public let files: ProfileFiles
+    package let files: ProfileFiles
     /// The provider that it runs on unless another is asked for.
-    public let provider: String
+    package let provider: String
     /// The capabilities that its plays, and so all its cases, need.
-    public let needs: [YAMLNode]
+    package let needs: [YAMLNode]
     /// What no sandbox may reach.
-    public let production: Production
+    package let production: Production
     /// The machines, in the file's order.
-    public let machines: [MachineEntry]
+    package let machines: [MachineEntry]
     /// What every machine starts from.
-    public let image: Image
+    package let image: Image
     /// The programs that come from conda-forge.
-    public let tools: [Tool]
+    package let tools: [Tool]
     /// What provisioning may download from; nil if nothing.
-    public let downloads: DownloadsEntry?
+    package let downloads: DownloadsEntry?
     /// The operator's Ansible.
-    public let ansible: Ansible
+    package let ansible: Ansible
     /// The steps that turn blank machines into the lab.
-    public let provision: [YAMLNode]
+    package let provision: [YAMLNode]
     /// With a built-in base, the manifest's own `provision`, which runs once after the first deployment.
     package let afterDeployment: [YAMLNode]
     /// The name of its built-in base; nil if it builds its own lab.
     package let base: String?
     /// The actions that bring the lab back after a cold boot, before any fault.
-    public let afterBoot: [YAMLNode]
+    package let afterBoot: [YAMLNode]
     /// The operator's side.
-    public let operatorSide: OperatorSide
+    package let operatorSide: OperatorSide
     /// The settings under the key `runbook`.
-    public let runbook: RunbookSettings
+    package let runbook: RunbookSettings
     /// Whether there is a runbook; without one, ``runbook`` has its defaults.
     package let hasRunbook: Bool
     /// What Argo CD deploys on the built-in base; nil if the manifest builds its own lab.
@@ -60,41 +60,41 @@ public import StrictYAML
     /// The S3 buckets that the sandbox has in place of production's.
     package let buckets: [Bucket]
     /// The probes that make up "healthy", in the order in which they are awaited.
-    public let probes: [YAMLMapping.Entry]
+    package let probes: [YAMLMapping.Entry]
     /// How long the lab may take to become healthy.
-    public let settle: Duration
+    package let settle: Duration
     /// The command that prints the log lines which explain a failure.
-    public let logs: YAMLNode?
+    package let logs: YAMLNode?
     /// The commands that must print the same after a recovery as before the fault.
-    public let baseline: [YAMLMapping.Entry]
+    package let baseline: [YAMLMapping.Entry]
     /// The folders whose files a recovery must leave as they were, by machine; volumes need not be named.
     package let dataFolders: [String: [String]]
     /// The users as whom the questions log in to the lab's sites.
     package let logins: [Login]
     /// The stores that clients write to.
-    public let stores: [YAMLMapping.Entry]
+    package let stores: [YAMLMapping.Entry]
     /// The drills, in the file's order.
-    public let drills: [DrillEntry]
+    package let drills: [DrillEntry]
     /// The fidelity gates, by name; each decodes its own keys.
-    public let gates: [YAMLMapping.Entry]
+    package let gates: [YAMLMapping.Entry]
     /// How edits of files are applied to production, in the manifest's order.
-    public let changes: [ChangeEntry]
+    package let changes: [ChangeEntry]
     /// The text of the keys that define a provisioned lab, without comments and layout; other keys may change freely.
-    public let provisioningKeys: String
+    package let provisioningKeys: String
     /// The text of the keys that define the machines and the operator's side before any step runs.
     package let machineKeys: String
     /// The values that begin with `TODO`: `drillctl init` has left them to be filled in.
-    public let unfinished: [YAMLError]
+    package let unfinished: [YAMLError]
     /// The whole manifest as it was read.
     package let document: YAMLNode
 
     /// Reads the manifest in a profile's folder; `name` is what errors call the file.
-    public init(folder: String, name: String) throws {
+    package init(folder: String, name: String) throws {
         try self.init(YAMLNode(contentsOf: "\(folder)/\(Self.fileName)", name: name), folder: folder)
     }
 
     /// Decodes a manifest whose paths are relative to `folder`, or to its `root`.
-    public init(_ document: YAMLNode, folder: String) throws {
+    package init(_ document: YAMLNode, folder: String) throws {
         // The schema comes first: a newer manifest would otherwise be refused for a key that is new.
         let number = try document.anyMapping().require("schema")
         guard let schema = Version(rawValue: try number.int()) else {

@@ -2,19 +2,19 @@ import StrictYAML
 
 extension ProfileManifest.Tool {
     /// Where a tool's makers publish it, for a processor for which conda-forge does not build it.
-    public struct Release: Sendable {
+    package struct Release: Sendable {
         /// One file to download.
-        public struct Download: Sendable, Equatable {
+        package struct Download: Sendable, Equatable {
             /// A program, or a `.tgz`, `.tar.gz` or `.zip` that holds it.
-            public let url: String
+            package let url: String
             /// The URL of the makers' file with the download's SHA-256.
-            public let checksum: String
+            package let checksum: String
             /// Where the program goes, as a path in a package of conda-forge.
-            public let file: String
+            package let file: String
         }
 
         /// One download for each of the tool's programs.
-        public let downloads: [Download]
+        package let downloads: [Download]
 
         init(_ node: YAMLNode, version: String, programs: [String]) throws {
             let keys = try node.mapping(keys: ["url", "checksum", "file"])

@@ -1,21 +1,21 @@
 /// The result of a drill over the newest run of each of its cases: one line of RECOVERY_MAP.md.
-@_documentation(visibility: internal) public struct DrillOutcome: Sendable, Equatable {
+package struct DrillOutcome: Sendable, Equatable {
     /// Passed if every case passed, failed if one failed, unproven otherwise.
-    public let result: Verdict.Result
+    package let result: Verdict.Result
     /// The section's text that all the cases followed.
-    public let sectionSHA256: String
+    package let sectionSHA256: String
     /// When the last of the cases ended.
-    public let finished: Timestamp
+    package let finished: Timestamp
     /// When the first of them ended.
-    public let firstFinished: Timestamp
+    package let firstFinished: Timestamp
     /// The longest recovery among them; nil when one of them never recovered.
-    public let recoverySeconds: Double?
+    package let recoverySeconds: Double?
 
     /// Combines the newest verdict of each case, from any number of runs; nil if they do not suffice.
     ///
     /// Only verdicts on the same text of the section are combined, and there must be one for every case, or one that
     /// failed. If that holds for several texts, the one with the digest `text` is taken, or else the one drilled last.
-    public init?(
+    package init?(
         profile: String, drill: String, cases: [String], text: String, in verdicts: [Verdict]
     ) {
         let own = verdicts.filter {

@@ -1,10 +1,10 @@
 import Foundation
 
 /// Why evidence could not be written or read: what, where, and what to do next.
-@_documentation(visibility: internal)
-public struct EvidenceError: Error, Sendable, Equatable, CustomStringConvertible {
+
+package struct EvidenceError: Error, Sendable, Equatable, CustomStringConvertible {
     /// The kinds of errors, for callers that treat some of them differently.
-    public enum Code: String, Sendable {
+    package enum Code: String, Sendable {
         /// The operating system refused: full disk, missing permission, a file where a folder should be.
         case system
         /// A secret that cannot be redacted safely, or one without a usable name.
@@ -26,9 +26,9 @@ public struct EvidenceError: Error, Sendable, Equatable, CustomStringConvertible
     }
 
     /// The kind of error.
-    public let code: Code
+    package let code: Code
     /// The whole message for a person; it never contains a secret.
-    public let description: String
+    package let description: String
 
     init(_ code: Code, _ description: String) {
         self.code = code

@@ -2,22 +2,22 @@
 ///
 /// A missing key is read as nil.
 @propertyWrapper
-@_documentation(visibility: internal)
-public struct ExplicitNull<Value: Codable & Sendable & Equatable>: Codable, Sendable, Equatable {
+
+package struct ExplicitNull<Value: Codable & Sendable & Equatable>: Codable, Sendable, Equatable {
     /// The value, if it is known.
-    public var wrappedValue: Value?
+    package var wrappedValue: Value?
 
     /// Wraps a value; nil for one that is not known.
-    public init(wrappedValue: Value? = nil) { self.wrappedValue = wrappedValue }
+    package init(wrappedValue: Value? = nil) { self.wrappedValue = wrappedValue }
 
     /// Reads the value, or null.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         wrappedValue = container.decodeNil() ? nil : try container.decode(Value.self)
     }
 
     /// Writes the value, or null.
-    public func encode(to encoder: any Encoder) throws {
+    package func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(wrappedValue)
     }
@@ -25,7 +25,7 @@ public struct ExplicitNull<Value: Codable & Sendable & Equatable>: Codable, Send
 
 extension KeyedDecodingContainer {
     /// Reads an optional whose key may be missing; synthesized conformances call this method.
-    public func decode<Value>(
+    package func decode<Value>(
         _ type: ExplicitNull<Value>.Type, forKey key: Key
     ) throws -> ExplicitNull<Value> {
         ExplicitNull(wrappedValue: try decodeIfPresent(Value.self, forKey: key))

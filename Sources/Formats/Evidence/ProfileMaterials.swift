@@ -3,11 +3,11 @@ package import Foundation
 /// The files of a profile that its verdicts are bound to: an edit of any of them outdates the verdicts.
 ///
 /// The engine digests them in the working tree and the gate at a commit. Both ask this type which files those are.
-@_documentation(visibility: internal) public struct ProfileMaterials: Sendable, Equatable {
+package struct ProfileMaterials: Sendable, Equatable {
     /// The name of a profile's manifest.
-    public static let manifest = "profile.yml"
+    package static let manifest = "profile.yml"
     /// The folder of the Ansible collection that the plays of every profile with a manifest use.
-    public static let sharedFolder = "Ansible"
+    package static let sharedFolder = "Ansible"
 
     /// What is left out of a profile's folder.
     ///
@@ -16,20 +16,20 @@ package import Foundation
     private static let unbound = ["CLUSTER_RECOVERY.md", "parity.yml", "mine"]
 
     /// The profile's folder, relative to the project's, such as `Fixtures/cluster`.
-    public let folder: String
+    package let folder: String
     /// Whether verdicts are bound to the whole folder and to ``sharedFolder``, or only to plays, inventory and app.
     ///
     /// A manifest may name any file in its folder. `lab` keeps the narrower digest that its evidence has always had.
-    public let coversWholeFolder: Bool
+    package let coversWholeFolder: Bool
 
     /// In a user's own repository, where the profile's files begin: the profile's folder, or "" for the top folder.
-    public let root: String?
+    package let root: String?
 
     /// Whether the profile is in a user's own repository, which holds neither the drills' sources nor the harness's.
     package var isUsers: Bool { root != nil }
 
     /// Describes the materials of the profile in a folder, which is relative to the project's.
-    public init(folder: String, hasManifest: Bool) {
+    package init(folder: String, hasManifest: Bool) {
         self.folder = folder
         coversWholeFolder = hasManifest && folder != "Fixtures/lab"
         root = nil
@@ -43,19 +43,19 @@ package import Foundation
     /// Describes the materials of a profile in a user's own repository.
     ///
     /// - Parameter coversRepository: Whether its manifest has the repository's top folder as its `root`.
-    public init(named name: String, coversRepository: Bool) {
+    package init(named name: String, coversRepository: Bool) {
         folder = "drills/\(name)"
         coversWholeFolder = true
         root = coversRepository ? "" : folder
     }
 
     /// Makes a path that is written in the manifest relative to the project's top folder.
-    public func path(_ written: String) -> String { root == "" ? written : "\(folder)/\(written)" }
+    package func path(_ written: String) -> String { root == "" ? written : "\(folder)/\(written)" }
 
     /// The digests of a profile in a user's own repository, from the regular files that its sandboxes see.
     ///
     /// - Parameter paths: These files, relative to the project's top folder.
-    public func digests(of paths: [String], in project: String) throws -> Digests {
+    package func digests(of paths: [String], in project: String) throws -> Digests {
         try digests(of: paths, links: [:], in: project, stored: [:])
     }
 
@@ -81,7 +81,7 @@ package import Foundation
     ///   - folder: the profile's folder, relative to the project's, such as `Fixtures/cluster`.
     ///   - project: the project's top folder.
     /// - Throws: ``EvidenceError`` with code `unreadable` if one of the files cannot be read.
-    public static func digests(ofProfile folder: String, in project: String) throws -> Digests {
+    package static func digests(ofProfile folder: String, in project: String) throws -> Digests {
         try digests(ofProfile: folder, in: project, stored: [:])
     }
 
@@ -107,7 +107,7 @@ package import Foundation
     }
 
     /// Whether a path, relative to the project, is one of the materials.
-    public func contains(_ path: String) -> Bool {
+    package func contains(_ path: String) -> Bool {
         func isBelow(_ root: String) -> Bool { path == root || path.hasPrefix(root + "/") }
         guard !path.split(separator: "/").contains("__pycache__") else { return false }
         if let root {
@@ -123,7 +123,7 @@ package import Foundation
     }
 
     /// The `plays` digest, from the SHA-256 of each file that ``contains(_:)`` accepts, by its path in the project.
-    public func digest(of files: [String: String]) -> String {
+    package func digest(of files: [String: String]) -> String {
         guard !coversWholeFolder else { return SourceDigest.of(files) }
         let relative = files.map { (String($0.key.dropFirst(folder.count + 1)), $0.value) }
         return SourceDigest.of(Dictionary(uniqueKeysWithValues: relative))

@@ -1,14 +1,14 @@
-public import Foundation
+package import Foundation
 
 /// One digest for files and folders of a checkout, which can be recomputed without this program.
 ///
 /// It is the digest that this command prints in the base folder:
 /// `find PATHS -type f -not -path '*/__pycache__/*' | LC_ALL=C sort | xargs sha256sum | sha256sum`.
-@_documentation(visibility: internal) public enum SourceDigest {
+package enum SourceDigest {
     /// What configures the guests, below a profile's folder; a change to any of these makes it another lab.
-    public static let provisioning = ["plays", "inventory", "ansible.cfg", "app"]
+    package static let provisioning = ["plays", "inventory", "ansible.cfg", "app"]
     /// What runs the drills, below the checkout.
-    public static let harness = ["Package.swift", "Sources"]
+    package static let harness = ["Package.swift", "Sources"]
 
     /// The digest, 64 lower-case hexadecimal digits.
     ///
@@ -16,7 +16,7 @@ public import Foundation
     ///   - paths: files and folders, relative to the base folder.
     ///   - base: the folder that the paths start from.
     /// - Throws: ``EvidenceError`` with code `unreadable` if one of the paths does not exist or cannot be read.
-    public static func of(_ paths: [String], in base: String) throws -> String {
+    package static func of(_ paths: [String], in base: String) throws -> String {
         try of(paths, in: base, stored: [:])
     }
 
@@ -31,14 +31,14 @@ public import Foundation
     }
 
     /// The same digest for files that were already read, from the digest of each file by its path.
-    public static func of(_ digests: [String: String]) -> String {
+    package static func of(_ digests: [String: String]) -> String {
         let lines = digests.sorted { strcmp($0.key, $1.key) < 0 }
             .map { path, digest in "\(digest)  \(path)\n" }
         return of(content: Data(lines.joined().utf8))
     }
 
     /// SHA-256 of one file's content, 64 lower-case hexadecimal digits.
-    public static func of(content: Data) -> String { content.sha256 }
+    package static func of(content: Data) -> String { content.sha256 }
 
     /// The regular files at a path, relative to the base folder.
     package static func files(at path: String, in base: String) throws -> [String] {

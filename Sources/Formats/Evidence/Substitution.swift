@@ -1,16 +1,16 @@
 /// A part of prod that a sandbox replaces with a stand-in, or does without.
-@_documentation(visibility: internal) public struct Substitution: Codable, Sendable, Equatable {
+package struct Substitution: Codable, Sendable, Equatable {
     /// The part of prod, such as `Vault`.
-    public var component: String
+    package var component: String
     /// What stands in for it, such as `OpenBao 2.7.2`; absent if nothing does.
-    public var standIn: String?
+    package var standIn: String?
     /// Why it is not the real thing.
-    public var reason: String
+    package var reason: String
     /// What the stand-in cannot show, one item each.
-    public var cannotShow: [String]
+    package var cannotShow: [String]
 
     /// Declares a substitution; without `standIn`, the part is absent from the sandbox.
-    public init(component: String, standIn: String?, reason: String, cannotShow: [String] = []) {
+    package init(component: String, standIn: String?, reason: String, cannotShow: [String] = []) {
         self.component = component
         self.standIn = standIn
         self.reason = reason

@@ -1,25 +1,25 @@
-public import Foundation
+package import Foundation
 
 /// A moment in UTC, exact to the millisecond, that encodes itself as ISO 8601 (`2026-06-23T04:05:06.789Z`).
 ///
 /// A `Date` would not do: evidence must look the same from every encoder (Swift Testing attaches verdicts with its
 /// own), and must equal itself after a round trip, which a `Date` with its fractions does not.
-@_documentation(visibility: internal)
-public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringConvertible {
+
+package struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringConvertible {
     /// Milliseconds since 1970-01-01T00:00:00Z.
-    public let milliseconds: Int64
+    package let milliseconds: Int64
 
     init(milliseconds: Int64) {
         self.milliseconds = milliseconds
     }
 
     /// Rounds a date to the nearest millisecond.
-    public init(_ date: Date) {
+    package init(_ date: Date) {
         milliseconds = Int64((date.timeIntervalSince1970 * 1_000).rounded())
     }
 
     /// Reads `2026-06-23T04:05:06.789Z`, with or without the fraction; nil for any other text.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         let whole = Date.ISO8601FormatStyle()
         let fractional = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
         guard let date = (try? fractional.parse(text)) ?? (try? whole.parse(text)) else { return nil }
@@ -30,7 +30,7 @@ public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringCo
     package var compact: String { description.prefix(19).filter { $0 != "-" && $0 != ":" } }
 
     /// Reads the ISO text; throws `DecodingError` for any other text.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         let text = try container.decode(String.self)
         guard let parsed = Timestamp(text) else {
@@ -42,7 +42,7 @@ public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringCo
     }
 
     /// This moment by the host's clock.
-    public static var now: Timestamp { Timestamp(Date()) }
+    package static var now: Timestamp { Timestamp(Date()) }
 
     /// Seconds from an earlier moment to this one.
     package func seconds(since earlier: Timestamp) -> Double {
@@ -50,10 +50,10 @@ public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringCo
     }
 
     /// The same moment for Foundation's calendars and formats.
-    public var date: Date { Date(timeIntervalSince1970: Double(milliseconds) / 1_000) }
+    package var date: Date { Date(timeIntervalSince1970: Double(milliseconds) / 1_000) }
 
     /// The ISO text, always with three decimals and `Z`.
-    public var description: String {
+    package var description: String {
         let fraction = ((milliseconds % 1_000) + 1_000) % 1_000
         let second = Date(timeIntervalSince1970: Double((milliseconds - fraction) / 1_000))
         let padded = String(String(1_000 + fraction).dropFirst())
@@ -61,13 +61,13 @@ public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringCo
     }
 
     /// Writes the ISO text.
-    public func encode(to encoder: any Encoder) throws {
+    package func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(description)
     }
 
     /// Whether the left moment is the earlier one.
-    public static func < (left: Timestamp, right: Timestamp) -> Bool {
+    package static func < (left: Timestamp, right: Timestamp) -> Bool {
         left.milliseconds < right.milliseconds
     }
 }

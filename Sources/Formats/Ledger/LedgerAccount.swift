@@ -1,20 +1,20 @@
 /// Everything that the ledger says about one store after a case.
-@_documentation(visibility: internal) public struct LedgerAccount: Sendable, Equatable {
+package struct LedgerAccount: Sendable, Equatable {
     /// The store, such as `postgres`.
-    public var store: String
+    package var store: String
     /// What is left of its writes.
-    public var judgement: LedgerJudgement
+    package var judgement: LedgerJudgement
     /// Seconds without service after the fault; see ``WriteHistory/outage(since:)``.
-    public var outage: Double?
+    package var outage: Double?
     /// The longest wait in seconds for the next acknowledgement; see ``WriteHistory/longestGap(since:)``.
-    public var longestGap: Double?
+    package var longestGap: Double?
     /// The recovery point: how many seconds before the fault the oldest lost write ended.
     ///
     /// 0 if that was after the fault, nil if no write is lost.
-    public var recoveryPoint: Double?
+    package var recoveryPoint: Double?
 
     /// What is wrong, in one line; nil when nothing is.
-    public var complaint: String? {
+    package var complaint: String? {
         let lists = [
             ("lost", judgement.unconceded), ("duplicated", judgement.duplicated),
             ("corrupted", judgement.corrupted), ("invented", judgement.invented),
@@ -28,7 +28,7 @@
     }
 
     /// Numbers as a person writes them: `1-3, 7`.
-    public static func ranges(_ numbers: [Int]) -> String {
+    package static func ranges(_ numbers: [Int]) -> String {
         var runs: [ClosedRange<Int>] = []
         for number in numbers.sorted() {
             if let last = runs.last, number <= last.upperBound + 1 {

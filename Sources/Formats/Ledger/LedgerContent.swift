@@ -1,10 +1,10 @@
 /// The content of each write, derived from store, prefix and number, so that a reader needs nothing else to check it.
-@_documentation(visibility: internal) public enum LedgerContent {
+package enum LedgerContent {
     /// The content of one write: a line of text without its newline, some 200 bytes.
     ///
     /// The first words are for a person. The rest is pseudo-random text with these words as its seed. It shows whether
     /// a write was cut short, partly overwritten or mixed with another.
-    public static func of(store: String, prefix: String, number: Int) -> String {
+    package static func of(store: String, prefix: String, number: Int) -> String {
         let title = "write \(number) of \(store) in \(prefix):"
         var seed = title.utf8.reduce(0xcbf2_9ce4_8422_2325 as UInt64) { hash, byte in
             (hash ^ UInt64(byte)) &* 0x0000_0100_0000_01b3

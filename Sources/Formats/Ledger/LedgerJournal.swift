@@ -1,25 +1,25 @@
-public import Foundation
+package import Foundation
 
 /// The contents of a journal: for each store its writes and its readings.
-@_documentation(visibility: internal) public struct LedgerJournal: Sendable, Equatable {
+package struct LedgerJournal: Sendable, Equatable {
     /// What one store was sent and what was read back.
-    public struct Store: Sendable, Equatable {
+    package struct Store: Sendable, Equatable {
         /// The writes.
-        public var history = WriteHistory()
+        package var history = WriteHistory()
         /// The readings, oldest first.
-        public var readings: [Reading] = []
+        package var readings: [Reading] = []
         /// Why the last write that got an answer was not acknowledged; nil when it was, or when no reason is known.
-        public var lastError: String?
+        package var lastError: String?
     }
 
     /// The prefix that contents are derived from; empty when nothing began.
-    public private(set) var prefix = ""
+    package private(set) var prefix = ""
     /// The stores by name.
-    public private(set) var stores: [String: Store] = [:]
+    package private(set) var stores: [String: Store] = [:]
     /// The client's messages for a person.
-    public private(set) var notes: [String] = []
+    package private(set) var notes: [String] = []
     /// Whether the last line was cut off, by a killed client or a full disk; it is then ignored.
-    public private(set) var isTorn = false
+    package private(set) var isTorn = false
     /// By store, the seconds that a backup may take to list its files; the default is for older journals without it.
     private var listing = LedgerPlan.listingOfLab
 
@@ -27,7 +27,7 @@ public import Foundation
     ///
     /// - Throws: `LedgerError` for any line that is not one of a ledger or contradicts an earlier one. Only a last line
     ///   that was cut off is accepted.
-    public init(parsing data: Data) throws {
+    package init(parsing data: Data) throws {
         var reader = LedgerReader()
         let decoder = JSONDecoder()
         let lines = data.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
@@ -57,7 +57,7 @@ public import Foundation
     /// Reads a journal from a file.
     ///
     /// - Throws: `LedgerError` if the file cannot be read, or as ``init(parsing:)`` does.
-    public init(contentsOf path: String) throws {
+    package init(contentsOf path: String) throws {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw LedgerError(problem: "\(path) cannot be read")
         }
@@ -69,7 +69,7 @@ public import Foundation
     /// - Parameters:
     ///   - injection: Seconds from the start of the case to the fault, if there was one.
     ///   - conceding: By store, the seconds since the start of the case whose writes its backups may lack.
-    public func accounts(
+    package func accounts(
         since injection: Double? = nil, conceding windows: [String: ClosedRange<Double>] = [:]
     ) -> [LedgerAccount] {
         stores.sorted { $0.key < $1.key }.map { name, store in

@@ -7,34 +7,34 @@
 ///
 /// Unlike in Jepsen, a refused write must not be there either, the contents are compared, and nothing is proven unless
 /// the last reading is complete.
-@_documentation(visibility: internal) public struct LedgerJudgement: Sendable, Equatable {
+package struct LedgerJudgement: Sendable, Equatable {
     /// How many writes were acknowledged.
-    public var acknowledged = 0
+    package var acknowledged = 0
     /// How many writes were refused.
-    public var refused = 0
+    package var refused = 0
     /// How many writes got no answer, whatever became of them.
-    public var unknown = 0
+    package var unknown = 0
     /// Writes without an answer that turned out to be there: allowed.
-    public var recovered: [Int] = []
+    package var recovered: [Int] = []
     /// Writes that were acknowledged, or seen by an earlier reading, and are not there.
-    public var lost: [Int] = []
+    package var lost: [Int] = []
     /// Lost writes that are allowed, because the store's backups need not have them.
     ///
     /// Such a write ended within the conceded period. A backup has no gaps, so a lost write is not conceded if a later write
     /// survived.
-    public var conceded: [Int] = []
+    package var conceded: [Int] = []
     /// Writes that are there more than once.
-    public var duplicated: [Int] = []
+    package var duplicated: [Int] = []
     /// Writes that are there with another content than was sent.
-    public var corrupted: [Int] = []
+    package var corrupted: [Int] = []
     /// Numbers that are there although they were refused or never sent; 0 stands for something that is not a write.
-    public var invented: [Int] = []
+    package var invented: [Int] = []
     /// Writes that were acknowledged after the last reading began and are not in it; they are not judged.
-    public var unjudged: [Int] = []
+    package var unjudged: [Int] = []
     /// Why the store's contents are not known; nil when they were read to the end.
-    public var unread: String?
+    package var unread: String?
     /// Whether the contents are unknown because the store reports damaged data.
-    public var isDamaged = false
+    package var isDamaged = false
 
     /// Judges a history against the readings of its store, oldest first.
     ///
@@ -44,7 +44,7 @@
     ///   - listing: How many seconds a backup of the store may take to list its files. It may hold any of the writes
     ///     made meanwhile and lack any other, in no order.
     ///   - expected: What the write of a number holds.
-    public init(
+    package init(
         _ history: WriteHistory, readings: [Reading], conceding window: ClosedRange<Double>? = nil,
         listing: Double = 0, expected: (Int) -> String
     ) {
@@ -91,12 +91,12 @@
     }
 
     /// The lost writes that are not conceded.
-    public var unconceded: [Int] { lost.filter { !conceded.contains($0) } }
+    package var unconceded: [Int] { lost.filter { !conceded.contains($0) } }
 
     /// Whether the store is as it should be, apart from what is conceded; nil if that is unknown.
     ///
     /// It is unknown if nothing wrong was found, but the store was not read to its end or some writes were not judged.
-    public var isSound: Bool? {
+    package var isSound: Bool? {
         guard unconceded.isEmpty, duplicated.isEmpty, corrupted.isEmpty, invented.isEmpty, !isDamaged else {
             return false
         }

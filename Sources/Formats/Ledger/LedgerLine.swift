@@ -1,11 +1,11 @@
-public import Foundation
+package import Foundation
 
 /// One line of the ledger's journal, which is a file of JSON lines.
 ///
 /// Which fields a line has depends on its event; ``LedgerJournal`` says which and refuses a line without them.
-@_documentation(visibility: internal) public struct LedgerLine: Sendable, Codable, Equatable {
+package struct LedgerLine: Sendable, Codable, Equatable {
     /// What happened.
-    public enum Event: String, Sendable, Codable {
+    package enum Event: String, Sendable, Codable {
         /// The client began to write or to read (`detail`), for writes of this `prefix`.
         case began
         /// Write `number` of `store` is about to be sent; this line is on the disk before that.
@@ -31,28 +31,28 @@ public import Foundation
     }
 
     /// Seconds since the case's start, on the monotonic clock.
-    public var at: Double
+    package var at: Double
     /// What happened.
-    public var event: Event
+    package var event: Event
     /// The store, such as `postgres`.
-    public var store: String?
+    package var store: String?
     /// The write's number in its store, from 1.
-    public var number: Int?
+    package var number: Int?
     /// What was found.
-    public var content: String?
+    package var content: String?
     /// How many things were found.
-    public var count: Int?
+    package var count: Int?
     /// The prefix from which, with the store and the number, the content of each write is derived.
-    public var prefix: String?
+    package var prefix: String?
     /// Words for a person; never a secret.
-    public var detail: String?
+    package var detail: String?
     /// On `began`: by store, the seconds that its backup may take to list its files.
     ///
     /// A backup of a store that is not listed is a snapshot of one moment. Older journals lack this field.
-    public var listing: [String: Double]?
+    package var listing: [String: Double]?
 
     /// Makes a line; the time is kept to the microsecond.
-    public init(
+    package init(
         at: Double, event: Event, store: String? = nil, number: Int? = nil, content: String? = nil,
         count: Int? = nil, prefix: String? = nil, detail: String? = nil
     ) {
@@ -67,7 +67,7 @@ public import Foundation
     }
 
     /// The line as it is written to the file, with its newline.
-    public func encoded() throws -> Data {
+    package func encoded() throws -> Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         return try encoder.encode(self) + Data([UInt8(ascii: "\n")])

@@ -1,16 +1,16 @@
 /// How fast a store took its writes.
-@_documentation(visibility: internal) public struct LedgerPace: Sendable, Equatable {
+package struct LedgerPace: Sendable, Equatable {
     /// Acknowledged writes.
-    public let acknowledged: Int
+    package let acknowledged: Int
     /// Acknowledged writes a second, from the first one's sending to the last one's acknowledgement.
-    public let perSecond: Double
+    package let perSecond: Double
     /// The median time from sending to acknowledgement, in seconds.
-    public let median: Double
+    package let median: Double
     /// The longest time from sending to acknowledgement, in seconds.
-    public let worst: Double
+    package let worst: Double
 
     /// Computes the pace from a history; nil if nothing was acknowledged.
-    public init?(_ history: WriteHistory) {
+    package init?(_ history: WriteHistory) {
         let writes = history.writes.filter { $0.outcome == .acknowledged }
         let waits = writes.map { $0.ended - $0.sent }
         guard let first = writes.map(\.sent).min(), let last = writes.map(\.ended).max(),

@@ -7,9 +7,9 @@
 /// The clock that a case's harness and its clients share.
 ///
 /// It is that of `ContinuousClock`, which goes on while the host sleeps.
-@_documentation(visibility: internal) public enum Monotonic {
+package enum Monotonic {
     /// The time now, in nanoseconds.
-    public static var nanoseconds: UInt64 {
+    package static var nanoseconds: UInt64 {
         #if canImport(Glibc)
             let clock = CLOCK_BOOTTIME
         #else

@@ -1,7 +1,7 @@
 /// One store of a plan, with a name of the profile's choosing and the client that writes to it.
-@_documentation(visibility: internal) public struct StoreClientPlan: Sendable, Codable, Equatable {
+package struct StoreClientPlan: Sendable, Codable, Equatable {
     /// How the store is written to and read back.
-    public enum Client: Sendable, Codable, Equatable {
+    package enum Client: Sendable, Codable, Equatable {
         /// Secrets below a path of Vault's KV engine, version 2; the nodes are tried in turn.
         case vault(nodes: [String], mount: String, path: String)
         /// Rows of the table `ledger`; the address is `host:port`.
@@ -17,20 +17,20 @@
     }
 
     /// The store's name in the journal and in verdicts.
-    public var name: String
+    package var name: String
     /// Its client.
-    public var client: Client
+    package var client: Client
     /// The file with the client's token or password; nil if it needs none.
-    public var secretFile: String?
+    package var secretFile: String?
     /// Milliseconds from the end of one write to the beginning of the next.
-    public var interval: Int
+    package var interval: Int
     /// Milliseconds after which the client gives up on an answer.
-    public var timeout: Int
+    package var timeout: Int
     /// Milliseconds that reading the store back may take; for Vault and HTTP, that long for each answer.
-    public var readTimeout: Int
+    package var readTimeout: Int
 
     /// Describes a store; see the properties.
-    public init(
+    package init(
         name: String, client: Client, secretFile: String? = nil, interval: Int, timeout: Int, readTimeout: Int
     ) {
         self.name = name

@@ -1,5 +1,5 @@
 /// The stores that the ledger's clients can write to.
-@_documentation(visibility: internal) public enum StoreKind: String, Sendable, Codable, CaseIterable {
+package enum StoreKind: String, Sendable, Codable, CaseIterable {
     /// Vault's KV engine, version 2.
     case vault
     /// A table of a PostgreSQL database.
@@ -13,20 +13,20 @@
 }
 
 /// One store of a plan: its addresses, and how long a client waits for its answers.
-@_documentation(visibility: internal) public struct StorePlan: Sendable, Codable, Equatable {
+package struct StorePlan: Sendable, Codable, Equatable {
     /// Which store.
-    public var store: StoreKind
+    package var store: StoreKind
     /// Its base URL, or `host:port` for PostgreSQL; Vault has one URL for each node, and they are tried in turn.
-    public var addresses: [String]
+    package var addresses: [String]
     /// Milliseconds from the end of one write to the beginning of the next.
-    public var interval: Int
+    package var interval: Int
     /// Milliseconds after which a client gives up on an answer.
-    public var patience: Int
+    package var patience: Int
     /// Milliseconds that reading the store back may take; for Vault and the volume, that long for each answer.
-    public var reading: Int
+    package var reading: Int
 
     /// Makes a plan of a store.
-    public init(
+    package init(
         _ store: StoreKind, addresses: [String], interval: Int = 250, patience: Int = 3000,
         reading: Int = 60_000
     ) {

@@ -1,7 +1,7 @@
 /// Every write of one store, in the order in which they were sent, with what became of each.
-@_documentation(visibility: internal) public struct WriteHistory: Sendable, Equatable {
+package struct WriteHistory: Sendable, Equatable {
     /// What the client learned of one write.
-    public enum Outcome: Sendable {
+    package enum Outcome: Sendable {
         /// The store confirmed that it has the write.
         case acknowledged
         /// The store said no, or could not be reached at all: it cannot have the write.
@@ -11,34 +11,34 @@
     }
 
     /// One write: its number, when it was sent and answered, and the answer.
-    public struct Write: Sendable, Equatable {
+    package struct Write: Sendable, Equatable {
         /// Its number, from 1.
-        public let number: Int
+        package let number: Int
         /// When it was sent, in seconds since the start of the case.
-        public let sent: Double
+        package let sent: Double
         /// When its outcome was known, in seconds since the start of the case; nil when the client ended first.
-        public var answered: Double?
+        package var answered: Double?
         /// The outcome.
-        public var outcome = Outcome.unknown
+        package var outcome = Outcome.unknown
 
         /// When it ended for the client: when it was answered, or when it was sent if no answer came.
-        public var ended: Double { answered ?? sent }
+        package var ended: Double { answered ?? sent }
     }
 
     /// The writes by number.
-    public var writes: [Write] = []
+    package var writes: [Write] = []
 
     /// Makes a history.
-    public init(writes: [Write] = []) { self.writes = writes }
+    package init(writes: [Write] = []) { self.writes = writes }
 
     /// The numbers of the acknowledged writes.
-    public var acknowledged: [Int] { writes.filter { $0.outcome == .acknowledged }.map(\.number) }
+    package var acknowledged: [Int] { writes.filter { $0.outcome == .acknowledged }.map(\.number) }
 
     /// Seconds from `injection` to the first acknowledged write after the last one that was not.
     ///
     /// Zero if every write after the injection was acknowledged. Nil if the store never came back, or if nothing was
     /// written after the injection. If the client ended before a write was answered, that write counts as unknown.
-    public func outage(since injection: Double) -> Double? {
+    package func outage(since injection: Double) -> Double? {
         let after = writes.filter { $0.ended >= injection }.sorted { $0.ended < $1.ended }
         guard let last = after.lastIndex(where: { $0.outcome != .acknowledged }) else {
             return after.isEmpty ? nil : 0
@@ -51,7 +51,7 @@
     /// It shows what the outage does not: a store that answered late, but answered. The first gap begins at the last
     /// acknowledgement before the injection, or at the injection if there was none. Nil when nothing was acknowledged
     /// after the injection.
-    public func longestGap(since injection: Double) -> Double? {
+    package func longestGap(since injection: Double) -> Double? {
         let moments = writes.filter { $0.outcome == .acknowledged }.map(\.ended).sorted()
         let after = moments.filter { $0 >= injection }
         guard !after.isEmpty else { return nil }

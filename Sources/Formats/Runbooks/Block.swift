@@ -1,17 +1,17 @@
 import Basics
 
 /// A shell block of a runbook.
-@_documentation(visibility: internal) public struct Block: Sendable, Hashable {
+package struct Block: Sendable, Hashable {
     /// The file's name for messages.
-    public let file: String
+    package let file: String
     /// The language as the fence names it; empty if it names none.
-    public let language: String
+    package let language: String
     /// The script: the block's lines without their Markdown indentation, each ended by LF.
-    public let script: String
+    package let script: String
     /// The Markdown line of the script's first line.
-    public let firstLine: Int
+    package let firstLine: Int
     /// The Markdown line of the script's last line.
-    public let lastLine: Int
+    package let lastLine: Int
     /// The script before values and machine names were substituted; nil if that changed nothing.
     package var written: String?
     /// The placeholders that the settings have a value for, as they are spelt.

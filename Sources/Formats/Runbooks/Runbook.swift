@@ -2,15 +2,15 @@
 ///
 /// Errors in the text are kept with the section that they are in (`Section.problems`), so that a mistake in one section
 /// does not keep the others from being drilled.
-@_documentation(visibility: internal) public struct Runbook: Sendable {
+package struct Runbook: Sendable {
     /// The file's name for messages, for example `CLUSTER_RECOVERY.md`.
-    public let name: String
+    package let name: String
     /// The path it was read from, or the name if it was made from a text.
-    public let path: String
+    package let path: String
     /// A section for every heading, nested ones too, in the order of the file.
-    public let sections: [Section]
+    package let sections: [Section]
     /// The problems before the first heading, which belong to no section.
-    public let problemsBeforeSections: [RunbookProblem]
+    package let problemsBeforeSections: [RunbookProblem]
     let builder: SectionBuilder
 
     /// Whether a step must print what a case has under `mustReport`.
@@ -19,17 +19,17 @@
     /// Reads a runbook from a file.
     ///
     /// - Throws: `RunbookError` if there is no such file, or if it is a directory, unreadable, empty or not UTF-8.
-    public init(contentsOf path: String) throws(RunbookError) {
+    package init(contentsOf path: String) throws(RunbookError) {
         try self.init(contentsOf: path, settings: RunbookSettings())
     }
 
     /// Reads a runbook from a text; throws if the text is empty.
-    public init(text: String, name: String) throws(RunbookError) {
+    package init(text: String, name: String) throws(RunbookError) {
         try self.init(text: text, name: name, settings: RunbookSettings())
     }
 
     /// Reads a runbook from a file, with its settings; also throws for a setting that matches nothing in it.
-    public init(contentsOf path: String, settings: RunbookSettings) throws(RunbookError) {
+    package init(contentsOf path: String, settings: RunbookSettings) throws(RunbookError) {
         try self.init(text: FileText.read(path), readFrom: path, settings: settings)
     }
 
@@ -39,7 +39,7 @@
     }
 
     /// Reads a runbook from a text, with its settings.
-    public init(text: String, name: String, settings: RunbookSettings) throws(RunbookError) {
+    package init(text: String, name: String, settings: RunbookSettings) throws(RunbookError) {
         try self.init(text: text, name: name, path: name, settings: settings)
     }
 
@@ -58,7 +58,7 @@
     /// The section that a drill plays for one case: the one the map names, or the headings that the settings list.
     ///
     /// The section has the map's title. Its digest does not depend on the case.
-    public func section(titled title: String, drill: String, case name: String?) throws(RunbookError)
+    package func section(titled title: String, drill: String, case name: String?) throws(RunbookError)
         -> Section
     {
         guard title != Self.noSection else { return try Self.withoutCommands() }
@@ -69,7 +69,7 @@
     }
 
     /// The sections that a drill plays, under their own headings; empty if it finds none, or cannot tell which.
-    public func sections(titled title: String, drill: String) -> [Section] {
+    package func sections(titled title: String, drill: String) -> [Section] {
         ((try? labels(titled: title, drill: drill)) ?? []).flatMap {
             sections.on($0.line...$0.line, by: \.line)
         }
@@ -90,7 +90,7 @@
     ///
     /// - Throws: `RunbookError` with all titles if there is no such section, and with the lines if there are several,
     ///   because a drill must not guess which one is meant.
-    public func section(titled title: String) throws(RunbookError) -> Section {
+    package func section(titled title: String) throws(RunbookError) -> Section {
         let found = sections(titled: title)
         if found.count == 1 { return found[0] }
         if found.isEmpty {
@@ -105,7 +105,7 @@
     }
 
     /// All sections with this title; white space is normalised before the comparison.
-    public func sections(titled title: String) -> [Section] {
+    package func sections(titled title: String) -> [Section] {
         let title = title.whitespaceNormalised
         return sections.filter { $0.title == title }
     }

@@ -1,7 +1,7 @@
 /// Something that the author of a runbook should know about one of its lines, with what to do about it.
-@_documentation(visibility: internal) public struct RunbookFinding: Sendable, Hashable {
+package struct RunbookFinding: Sendable, Hashable {
     /// What a finding is about; the raw values are those of `--json`.
-    public enum Kind: String, Sendable, CaseIterable {
+    package enum Kind: String, Sendable, CaseIterable {
         /// Broken Markdown, such as an unclosed fence.
         case markdown
         /// A missing title, or one numbered step alone.
@@ -90,11 +90,11 @@
     }
 
     /// The line of the runbook, counted from 1.
-    public let line: Int
+    package let line: Int
     /// What it is about.
-    public let kind: Kind
+    package let kind: Kind
     /// What was found, and its fix.
-    public internal(set) var message: String
+    package internal(set) var message: String
     package let weight: Weight
     var suggestion: Suggestion?
     private(set) var omission: Omission?
@@ -118,7 +118,7 @@
     }
 
     /// Whether it only says how the text is read, and leaves the section drillable.
-    public var isNote: Bool { weight == .note }
+    package var isNote: Bool { weight == .note }
 
     /// Whether it is about a command in a paragraph, which `run: always` would run.
     var isOfCommandInText: Bool {

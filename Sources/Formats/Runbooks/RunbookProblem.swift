@@ -1,12 +1,12 @@
 /// One thing that is wrong in a runbook or a map, and where.
-@_documentation(visibility: internal)
-public struct RunbookProblem: Sendable, Hashable, CustomStringConvertible {
+
+package struct RunbookProblem: Sendable, Hashable, CustomStringConvertible {
     /// The file's name as messages show it, or its path if it could not be read.
-    public let file: String
+    package let file: String
     /// The line, counted from 1; nil if the problem is about the whole file.
-    public let line: Int?
+    package let line: Int?
     /// What is wrong and what to do about it; never contains a placeholder's value.
-    public let message: String
+    package let message: String
 
     package init(file: String, line: Int?, message: String) {
         self.file = file
@@ -15,17 +15,17 @@ public struct RunbookProblem: Sendable, Hashable, CustomStringConvertible {
     }
 
     /// `FILE:LINE`, or `FILE` if there is no line.
-    public var location: String { line.map { "\(file):\($0)" } ?? file }
+    package var location: String { line.map { "\(file):\($0)" } ?? file }
 
     /// `FILE:LINE: message`.
-    public var description: String { "\(location): \(message)" }
+    package var description: String { "\(location): \(message)" }
 }
 
 /// The only error that this module throws: the problems found, never an empty list.
-@_documentation(visibility: internal)
-public struct RunbookError: Error, Sendable, Hashable, CustomStringConvertible {
+
+package struct RunbookError: Error, Sendable, Hashable, CustomStringConvertible {
     /// What was found, in the order of the lines.
-    public let problems: [RunbookProblem]
+    package let problems: [RunbookProblem]
 
     package init(_ problems: [RunbookProblem]) { self.problems = problems }
 
@@ -34,5 +34,5 @@ public struct RunbookError: Error, Sendable, Hashable, CustomStringConvertible {
     }
 
     /// One line for each problem.
-    public var description: String { problems.map(\.description).joined(separator: "\n") }
+    package var description: String { problems.map(\.description).joined(separator: "\n") }
 }

@@ -1,29 +1,29 @@
 import Basics
 
 /// A heading of a runbook with everything under it, nested headings included.
-@_documentation(visibility: internal) public struct Section: Sendable, Hashable {
+package struct Section: Sendable, Hashable {
     /// The file's name for messages.
-    public let file: String
+    package let file: String
     /// The heading's text as a reader sees it, white space normalised.
-    public let title: String
+    package let title: String
     /// The heading's level, 1 to 6.
     let level: Int
     /// The heading's line.
-    public let line: Int
+    package let line: Int
     /// The last line that is not blank, so that adding a section after this one does not change its digest.
     let lastLine: Int
     /// The exact text of the lines `line` to `lastLine`, terminators included.
     ///
     /// The settings that affect these lines follow in a comment, so that a verdict is bound to those too.
-    public let source: String
+    package let source: String
     /// The steps in the order of their lines, those of nested headings included.
-    public let steps: [Step]
+    package let steps: [Step]
     /// The sections of the headings directly nested in this one.
     let subsections: [Section]
     /// The problems that keep the section from being followed to the letter, whatever the placeholders' values are.
-    public let problems: [RunbookProblem]
+    package let problems: [RunbookProblem]
     /// How its text was read: what is not played, what is played elsewhere, and what the author has to decide.
-    public internal(set) var findings: [RunbookFinding] = []
+    package internal(set) var findings: [RunbookFinding] = []
     /// The settings that matter while it is followed.
     package var context = Context()
 
@@ -38,7 +38,7 @@ import Basics
     }
 
     /// The SHA-256 of the UTF-8 source, in lower-case hex.
-    public var sha256: String { source.utf8.sha256 }
+    package var sha256: String { source.utf8.sha256 }
 
     /// The steps before the first nested heading.
     var ownSteps: [Step] {
@@ -56,7 +56,7 @@ import Basics
     ///
     /// - Throws: `RunbookError` with all problems at once, before anything runs: the section's own, placeholders
     ///   without a value, and values that a shell would not take as one plain word.
-    public func boundSteps(with values: [String: String]) throws(RunbookError) -> [Step] {
+    package func boundSteps(with values: [String: String]) throws(RunbookError) -> [Step] {
         var problems = problems
         var bound: [Step] = []
         // Steps can share a login, whose problems must be reported only once.

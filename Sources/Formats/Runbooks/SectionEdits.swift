@@ -4,12 +4,12 @@
 /// edited copy never has the digest of the runbook's section.
 extension Section {
     /// A copy without one step.
-    public func removing(step: Step) -> Section {
+    package func removing(step: Step) -> Section {
         changing(step, note: "without the step at line \(step.position)") { _ in nil }
     }
 
     /// A copy in which a step's block holds another script; a step without a block stays as it is.
-    public func replacing(step: Step, script: String) -> Section {
+    package func replacing(step: Step, script: String) -> Section {
         guard step.block != nil else { return self }
         let script = script.hasSuffix("\n") || script.isEmpty ? script : script + "\n"
         return changing(step, note: "at line \(step.position) instead:\n\(script)") {
@@ -27,7 +27,7 @@ extension Section {
     }
 
     /// A copy in which two steps have changed places.
-    public func swapping(_ one: Step, _ other: Step) -> Section {
+    package func swapping(_ one: Step, _ other: Step) -> Section {
         guard let first = steps.firstIndex(of: one), let second = steps.firstIndex(of: other) else {
             return self
         }
@@ -39,7 +39,7 @@ extension Section {
     }
 
     /// A copy in which a step comes right before another; unchanged if either is not among its steps.
-    public func moving(_ step: Step, before other: Step) -> Section {
+    package func moving(_ step: Step, before other: Step) -> Section {
         guard let from = steps.firstIndex(of: step), step != other, steps.contains(other) else { return self }
         var moved = steps
         moved.remove(at: from)
@@ -50,13 +50,13 @@ extension Section {
     }
 
     /// A copy that ends after the first step whose item contains `words`; nil if there is none.
-    public func ending(after words: String) -> Section? {
+    package func ending(after words: String) -> Section? {
         guard let last = steps.firstIndex(where: { $0.item.contains(words) }) else { return nil }
         return steps[(last + 1)...].reduce(self) { $0.removing(step: $1) }
     }
 
     /// A copy with the heading alone, and no steps.
-    public var emptied: Section {
+    package var emptied: Section {
         copy(source: source + "<!-- changed: emptied -->\n", steps: [], subsections: [], problems: [])
     }
 

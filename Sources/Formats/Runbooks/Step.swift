@@ -1,5 +1,5 @@
 /// Who does a step.
-@_documentation(visibility: internal) public enum Role: String, Sendable, CaseIterable {
+package enum Role: String, Sendable, CaseIterable {
     /// A shell runs the step's block.
     case agent = "AGENT"
     /// A person does it; if there is a block, the person types it.
@@ -11,7 +11,7 @@
 /// An item is a paragraph that begins with `[AGENT]` or `[HUMAN]`. In a list, it includes the rest of its list item, up
 /// to a nested item with a mark. A shell block outside any such item belongs to the nearest paragraph above it under
 /// the same heading, and to the agent unless that paragraph has a mark.
-@_documentation(visibility: internal) public struct Step: Sendable, Hashable {
+package struct Step: Sendable, Hashable {
     /// What is typed into the program that a step opens.
     struct Input: Sendable, Hashable {
         struct Beginning: Sendable, Hashable {
@@ -25,15 +25,15 @@
     }
 
     /// Who does it.
-    public let role: Role
+    package let role: Role
     /// The first paragraph of the item with its mark, as a reader sees it, white space normalised.
-    public let item: String
+    package let item: String
     /// The line of the item; a step without any paragraph above it has its heading's.
-    public let line: Int
+    package let line: Int
     /// The shell block; nil for a [HUMAN] item that has none.
-    public internal(set) var block: Block?
+    package internal(set) var block: Block?
     /// The exit statuses that the item's prose announces ("exits 2 while sealed"); 0 is always included.
-    public internal(set) var expectedExits: Set<Int32>
+    package internal(set) var expectedExits: Set<Int32>
     /// The shells that the person has entered when typing it, the outermost first.
     package var logins: [Login] = []
     /// How a person does the step, if the settings describe that instead of `human.yml`.
@@ -45,7 +45,7 @@
     var input: Input?
 
     /// The machine on which it is typed; nil for the operator's side.
-    public var host: String? { logins.compactMap(\.host).last }
+    package var host: String? { logins.compactMap(\.host).last }
 
     /// The hosts that it logs in to, or that its commands name.
     package var hosts: [String] { blocks.flatMap { HostCheck.hosts(in: $0.script) } }
@@ -54,7 +54,7 @@
     package var blocks: [Block] { logins.compactMap(\.block) + (block.map { [$0] } ?? []) }
 
     /// The line by which steps are ordered: that of the script's first line, or the item's.
-    public var position: Int { block?.firstLine ?? line }
+    package var position: Int { block?.firstLine ?? line }
 
     /// The step with its placeholders replaced; throws as `Block.bound(with:)` does.
     func bound(with values: [String: String]) throws(RunbookError) -> Step {

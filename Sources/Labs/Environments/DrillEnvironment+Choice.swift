@@ -1,7 +1,7 @@
 import ContainerProvider
-public import Foundation
+package import Foundation
 import JobWatching
-public import Machines
+package import Machines
 import ManifestLab
 import ProfileLab
 import QEMUProvider
@@ -13,7 +13,7 @@ extension Checkout {
     /// CLUSTER_RECOVERY names a runbook to drill in place of the profile's own.
     ///
     /// - Throws: `DrillError` if there is no such profile, `YAMLError` for a mistake in its manifest.
-    public func profile(
+    package func profile(
         named name: String, environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> any Profile {
         let settings = Settings(variables: environment)
@@ -23,14 +23,14 @@ extension Checkout {
 }
 
 /// The providers that there are.
-@_documentation(visibility: internal) public enum Providers {
+package enum Providers {
     /// All of them, the fastest first.
-    public static var all: [any Provider] { [ContainerMachines(), VirtualMachines()] }
+    package static var all: [any Provider] { [ContainerMachines(), VirtualMachines()] }
 
     /// A provider by its name.
     ///
     /// - Throws: `DrillError` with the nearest name.
-    public static func named(_ name: String) throws -> any Provider {
+    package static func named(_ name: String) throws -> any Provider {
         guard let provider = all.first(where: { $0.name == name }) else {
             throw DrillError(
                 "there is no provider `\(name)`; \(NearestName.hint(for: name, among: all.map(\.name)))")
@@ -45,7 +45,7 @@ extension DrillEnvironment {
     /// - Parameters:
     ///   - name: The profile; by default the one that DRILL_PROFILE names or `drillctl use` has chosen, else `lab`.
     ///   - provider: The provider; by default the one that DRILL_PROVIDER names, else the profile's own.
-    public init(
+    package init(
         profile name: String? = nil, provider: String? = nil,
         say: @escaping @Sendable (String) -> Void = DrillEnvironment.announce
     ) throws {

@@ -1,7 +1,7 @@
 /// One thing that a sandbox needs from this host, and whether it is there.
-@_documentation(visibility: internal) public struct HostCheck: Sendable, Encodable, Equatable {
+package struct HostCheck: Sendable, Encodable, Equatable {
     /// How a check came out.
-    public enum State: String, Sendable, Encodable {
+    package enum State: String, Sendable, Encodable {
         /// It is there.
         case good
         /// It is missing, and no sandbox can run without it.
@@ -11,13 +11,13 @@
     }
 
     /// What was checked.
-    public let name: String
+    package let name: String
     /// How it came out.
-    public let state: State
+    package let state: State
     /// What was seen.
-    public let seen: String
+    package let seen: String
     /// How to fix it, mostly a command; nil if it is good, and for some notes.
-    public let remedy: String?
+    package let remedy: String?
 
     package static func good(_ name: String, _ seen: String) -> HostCheck {
         HostCheck(name: name, state: .good, seen: seen, remedy: nil)

@@ -6,18 +6,18 @@ package import Machines
 package import ManifestLab
 
 /// Everything that a sandbox needs from this host: what is there, and how to fix the rest.
-@_documentation(visibility: internal) public struct HostReport: Sendable {
+package struct HostReport: Sendable {
     /// The command that installs or downloads everything that can be set up automatically.
     package static let setup = "make setup"
 
     /// The checks, in the order of a bring-up.
-    public let checks: [HostCheck]
+    package let checks: [HostCheck]
 
     /// Whether a sandbox can run on this host.
-    public var isGood: Bool { !checks.contains { $0.state == .missing } }
+    package var isGood: Bool { !checks.contains { $0.state == .missing } }
 
     /// How to fix what is missing, each remedy once, `make setup` first.
-    public var remedies: [String] {
+    package var remedies: [String] {
         var found: [String] = []
         for remedy in checks.filter({ $0.state == .missing }).compactMap(\.remedy)
         where !found.contains(remedy) {

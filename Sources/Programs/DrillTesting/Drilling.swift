@@ -1,14 +1,14 @@
-public import DrillKit
-public import Evidence
+package import DrillKit
+package import Evidence
 import Foundation
 import Machines
-public import Testing
+package import Testing
 
 /// Runs one case of profile `lab` in a freshly restored lab and records its verdict as the test's result.
 ///
 /// The body calls the drill's methods in their order. Verdict and journal are attached to the test and written to
 /// `evidence/`. Any verdict but passed fails the test with the verdict's reason.
-@_documentation(visibility: internal) public func drill(
+package func drill(
     _ name: String, case caseName: String, sourceLocation: SourceLocation = #_sourceLocation,
     _ body: @Sendable (Drill) async throws -> Void
 ) async throws {
@@ -22,7 +22,7 @@ public import Testing
 ///
 /// Any verdict is returned, and none fails the test. The evidence is kept apart, under `controls/`, because a control
 /// says something about the drill and not about the runbook.
-@_documentation(visibility: internal) public func rehearse(
+package func rehearse(
     _ name: String, case caseName: String, control: String, adjust: (inout DrillPlan) -> Void,
     _ body: @Sendable (Drill) async throws -> Void
 ) async throws -> Verdict {

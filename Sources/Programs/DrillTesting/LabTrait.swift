@@ -1,13 +1,13 @@
-public import DrillKit
-public import Machines
-public import Testing
+package import DrillKit
+package import Machines
+package import Testing
 
 /// What a suite of drills works with: the profile's workshop and its checkpoint.
-@_documentation(visibility: internal) public struct LabBench: Sendable {
+package struct LabBench: Sendable {
     /// The workshop of the suite's profile.
-    public let workshop: Workshop
+    package let workshop: Workshop
     /// The healthy lab that every case begins with.
-    public let checkpoint: Checkpoint
+    package let checkpoint: Checkpoint
 
     @TaskLocal static var current: Result<LabBench, any Error>?
 
@@ -15,7 +15,7 @@ public import Testing
     ///
     /// - Throws: The error that kept the lab from being prepared; ``DrillError`` in a suite without the trait
     ///   ``LabTrait``.
-    public static func ofThisTest() throws -> LabBench {
+    package static func ofThisTest() throws -> LabBench {
         guard let bench = try current?.get() else {
             throw DrillError("this test has no lab", next: "give its suite the trait .lab()")
         }
@@ -24,12 +24,12 @@ public import Testing
 }
 
 /// Gives a suite its lab: the profile's checkpoint, built once if it is not in the cache.
-@_documentation(visibility: internal) public struct LabTrait: SuiteTrait, TestScoping {
+package struct LabTrait: SuiteTrait, TestScoping {
     /// Prepares the bench for the whole suite.
     ///
     /// If this scope throws, its tests leave no trace (seen with Swift 6.2). So the error is handed to each test, which
     /// then fails with it.
-    public func provideScope(
+    package func provideScope(
         for test: Test, testCase: Test.Case?,
         performing function: @Sendable @concurrent () async throws -> Void
     ) async throws {
@@ -51,5 +51,5 @@ public import Testing
 
 extension Trait where Self == LabTrait {
     /// The lab of the profile that DRILL_PROFILE names, or of `lab`.
-    public static func lab() -> Self { LabTrait() }
+    package static func lab() -> Self { LabTrait() }
 }

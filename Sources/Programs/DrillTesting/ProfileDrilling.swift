@@ -1,15 +1,15 @@
 import Apply
-public import DrillKit
+package import DrillKit
 import DrillRunner
 import Evidence
-public import Testing
+package import Testing
 
 /// Runs one case of the chosen profile in a freshly restored lab, and records its verdict as the test's result.
 ///
 /// The body calls the drill's methods in their order. Verdict and journal are attached to the test and written to
 /// `evidence/`. Any verdict but passed fails the test with the verdict's reason. A case that the provider cannot
 /// represent is cancelled, and the run's evidence lists it as not run.
-public func drill(
+package func drill(
     _ one: DrillCase, sourceLocation: SourceLocation = #_sourceLocation,
     _ body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
 ) async throws {
@@ -25,7 +25,7 @@ public func drill(
 }
 
 /// Runs a fidelity gate of the chosen profile in a freshly restored lab, and records its verdict as the test's result.
-public func check(_ gate: FidelityGate, sourceLocation: SourceLocation = #_sourceLocation) async throws {
+package func check(_ gate: FidelityGate, sourceLocation: SourceLocation = #_sourceLocation) async throws {
     TestFront.begin()
     let (verdict, evidence) = try await TestFront.lab(for: sourceLocation).check(gate)
     try record(verdict, evidence, at: sourceLocation)
@@ -42,7 +42,7 @@ private func record(_ verdict: Verdict, _ evidence: EvidenceCase, at location: S
 
 extension FidelityGate {
     /// The chosen profile's gate of a name, as the argument of a test; none if the profile has no such gate.
-    public static func named(_ name: String) throws -> [FidelityGate] {
+    package static func named(_ name: String) throws -> [FidelityGate] {
         let gates = try TestFront.runner.environment.profile.gates.filter { $0.name == name }
         if gates.isEmpty { try TestFront.refuseEmpty(name) }
         return gates
@@ -55,7 +55,7 @@ extension DrillCase {
     /// CASES narrows them down to those that it names, separated by semicolons. BAD_NIGHT=1 adds their variants.
     ///
     /// - Throws: `DrillError` if CASES names a case that does not exist, or `--filter` leaves nothing to drill.
-    public static func of(_ drill: String) throws -> [DrillCase] {
+    package static func of(_ drill: String) throws -> [DrillCase] {
         let cases = try TestFront.runner.chosen.cases.filter { $0.drill == drill }
         if cases.isEmpty { try TestFront.refuseEmpty(drill) }
         return try isLonghornChosen ? [] : cases
@@ -85,7 +85,7 @@ extension DrillCase {
     /// The cases of the chosen profile's drills, except for `drills`, which have suites of their own.
     ///
     /// CASES narrows them down, and so does the choice of `make drill`.
-    public static func ofDrills(except drills: [String]) throws -> [DrillCase] {
+    package static func ofDrills(except drills: [String]) throws -> [DrillCase] {
         // `make drill` always runs this suite, so the run is concluded even if every other test is skipped.
         TestFront.begin()
         guard try !isLonghornChosen else { return [] }

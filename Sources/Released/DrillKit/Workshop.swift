@@ -1,24 +1,24 @@
-public import Evidence
-public import Machines
+package import Evidence
+package import Machines
 
 /// Everything that a drill of profile `lab` needs from this host; `DrillEnvironment` is the same for any profile.
-@_documentation(visibility: internal) public struct Workshop: Sendable {
+package struct Workshop: Sendable {
     /// The checkout that the drills run from.
-    public let checkout: Checkout
+    package let checkout: Checkout
     /// The profile's folder.
-    public let folder: ProfileFolder
+    package let folder: ProfileFolder
     /// Where image, provisioned disks and checkpoints are kept.
-    public let cache: Cache
+    package let cache: Cache
     /// Where sandboxes live while they run.
-    public let runs: RunFolders
+    package let runs: RunFolders
     /// Turns the profile into a checkpoint and restores it.
-    public let builder: CheckpointBuilder
+    package let builder: CheckpointBuilder
     package let environment: DrillEnvironment
 
     /// Finds the checkout, the profile and the tools on this host; nothing is built or started yet.
     ///
     /// - Throws: `DrillError` if one of them is missing, or if the profile has a manifest.
-    public init(
+    package init(
         profile name: String = ProfileFolder.chosen,
         say: @escaping @Sendable (String) -> Void = Workshop.announce
     ) throws {
@@ -39,19 +39,19 @@ public import Machines
     }
 
     /// Reports a line of progress, as `DrillEnvironment.announce(_:)` does.
-    public static func announce(_ line: String) { DrillEnvironment.announce(line) }
+    package static func announce(_ line: String) { DrillEnvironment.announce(line) }
 
     /// The plan of one case of a drill, from the runbook, the map and the human's table.
     ///
     /// - Throws: An error that names the file and line of what is missing.
-    public func plan(drill: String, case name: String) throws -> DrillPlan {
+    package func plan(drill: String, case name: String) throws -> DrillPlan {
         var plan = try environment.plan(drill: drill, case: name)
         plan.say = { _ in }
         return plan
     }
 
     /// Where verdicts go: `evidence/` in the checkout, or the folder that DRILL_EVIDENCE names.
-    public var evidence: EvidenceStore { environment.evidence }
+    package var evidence: EvidenceStore { environment.evidence }
 
     package func fixture(_ checkpoint: Checkpoint) -> DrillFixture {
         DrillFixture(environment: environment, builder: builder, checkpoint: checkpoint)
@@ -60,7 +60,7 @@ public import Machines
 
 extension CurrentRun {
     /// Restores a lab for a case, runs `body` with it and the draft of the case's verdict, and ends the lab.
-    public nonisolated(nonsending) func withLab<Value>(
+    package nonisolated(nonsending) func withLab<Value>(
         for plan: DrillPlan, in workshop: Workshop, from checkpoint: Checkpoint,
         _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
@@ -68,7 +68,7 @@ extension CurrentRun {
     }
 
     /// Proves a sandbox's isolation, and drafts the verdict of its case.
-    public func draft(
+    package func draft(
         in workshop: Workshop, from checkpoint: Checkpoint, proving sandbox: Sandbox
     ) async throws -> VerdictDraft {
         try await draft(of: workshop.fixture(checkpoint), proving: sandbox)
@@ -77,5 +77,5 @@ extension CurrentRun {
 
 extension WayIn {
     /// Sets up the operator's side of a sandbox of profile `lab`, and records how other processes can enter it.
-    public static func leave(in sandbox: Sandbox) throws { try leave(to: Lab(sandbox)) }
+    package static func leave(in sandbox: Sandbox) throws { try leave(to: Lab(sandbox)) }
 }

@@ -1,5 +1,5 @@
 /// An error in setting up or using a sandbox's isolation.
-@_documentation(visibility: internal) public enum BoundaryError: Error, Sendable, CustomStringConvertible {
+package enum BoundaryError: Error, Sendable, CustomStringConvertible {
     /// The host lacks what a namespace needs; `remedy` is the command that mends it.
     case hostLacks(what: String, remedy: String)
     /// The namespace did not come up; `seen` is what its first process last said.
@@ -22,7 +22,7 @@
     case badNetwork(path: String, line: Int, text: String, why: String)
 
     /// One line: what, where, and what to do next.
-    public var description: String {
+    package var description: String {
         switch self {
         case .hostLacks(let what, let remedy):
             "this host cannot run a sandbox: \(what); fix it with: \(remedy)"

@@ -1,7 +1,7 @@
 import Foundation
 
 /// A Unix socket held by its descriptor: connections reach this socket even if another one takes its path.
-@_documentation(visibility: internal) public final class HeldSocket: Sendable {
+package final class HeldSocket: Sendable {
     private let descriptor: Int32
 
     /// Takes ownership of a descriptor that refers to the socket's file.
@@ -12,7 +12,7 @@ import Foundation
     /// The path to connect to while this value exists; the kernel resolves it to the held socket itself (proc(5)).
     ///
     /// It works only on Linux, as sandboxes do.
-    public var path: String { "/proc/self/fd/\(descriptor)" }
+    package var path: String { "/proc/self/fd/\(descriptor)" }
 
     /// Whether the socket's file was removed; renaming it does not count.
     var isGone: Bool {

@@ -1,13 +1,13 @@
-public import Foundation
+package import Foundation
 
 /// A host path that a sandbox can write to as well, so no link in it is followed.
 ///
 /// Root in the sandbox could leave a link there, to one of the operator's files or to the socket of a host daemon, and the
 /// harness would follow it. So each part of the path is opened separately, relative to the one before it, with `O_NOFOLLOW`
 /// (open(2)).
-@_documentation(visibility: internal) public struct SharedPath: Sendable, CustomStringConvertible {
+package struct SharedPath: Sendable, CustomStringConvertible {
     /// The absolute path.
-    public let description: String
+    package let description: String
     private let wall: Wall
 
     /// Names a path; nothing is looked at yet.
@@ -21,12 +21,12 @@ public import Foundation
     /// Whether there is anything at the path, a link included.
     ///
     /// - Throws: `BoundaryError.link` if a folder on the way is a link.
-    public func exists() throws -> Bool {
+    package func exists() throws -> Bool {
         do { return try inFolder { $0.kind(of: $1) } != nil } catch BoundaryError.notShared { return false }
     }
 
     /// What is done with a file's bytes.
-    public enum Access: Sendable {
+    package enum Access: Sendable {
         case readOnly, writeOnly, readWrite
 
         fileprivate var flags: Int32 {
@@ -42,7 +42,7 @@ public import Foundation
     ///
     /// - Throws: `BoundaryError.link` if the file or a folder on the way is a link, `.notShared` with the reason
     ///   otherwise.
-    public func handle(_ access: Access) throws -> FileHandle {
+    package func handle(_ access: Access) throws -> FileHandle {
         try inFolder { folder, name in
             let file = try folder.open(name, access.flags | O_NONBLOCK)
             guard file.kind == S_IFREG else {
@@ -56,7 +56,7 @@ public import Foundation
     /// The contents of a file.
     ///
     /// - Throws: As ``handle(_:)``; `.notShared` if it has more than 16 MiB: no file that is read whole should.
-    public func data() throws -> Data {
+    package func data() throws -> Data {
         let limit = 16 << 20
         let data = try handle(.readOnly).read(upToCount: limit + 1) ?? Data()
         guard data.count <= limit else {
@@ -68,12 +68,12 @@ public import Foundation
     /// A file's text.
     ///
     /// - Throws: As ``data()``.
-    public func text() throws -> String { String(decoding: try data(), as: UTF8.self) }
+    package func text() throws -> String { String(decoding: try data(), as: UTF8.self) }
 
     /// Replaces whatever is at the path with a file of these bytes, which only its owner can read.
     ///
     /// - Throws: As ``handle(_:)``.
-    public func replace(with data: some DataProtocol) throws {
+    package func replace(with data: some DataProtocol) throws {
         try inFolder { folder, name in
             let fresh = ".\(name).\(UInt32.random(in: .min ... .max))"
             let file = try folder.open(fresh, O_WRONLY | O_CREAT | O_EXCL).descriptor
@@ -92,7 +92,7 @@ public import Foundation
     /// Makes a folder that only its owner can enter, if there is none.
     ///
     /// - Throws: `BoundaryError.link` if it or a folder on the way is a link, `.notShared` otherwise.
-    public func makeFolder() throws {
+    package func makeFolder() throws {
         try inFolder { folder, name in
             try folder.makeFolder(name)
             _ = try folder.enter(name)
@@ -102,12 +102,12 @@ public import Foundation
     /// Removes a file or a link; it is no error when there is none.
     ///
     /// - Throws: As ``handle(_:)``.
-    public func remove() throws { try inFolder { try $0.unlink($1) } }
+    package func remove() throws { try inFolder { try $0.unlink($1) } }
 
     /// Moves a file or a folder to another path on the same file system.
     ///
     /// - Throws: As ``handle(_:)``.
-    public func move(to place: SharedPath) throws {
+    package func move(to place: SharedPath) throws {
         try inFolder { folder, name in
             try place.inFolder { try folder.rename(name, to: $0, $1) }
         }
@@ -116,7 +116,7 @@ public import Foundation
     /// Opens a Unix socket, so that connections reach this one even if another takes its path.
     ///
     /// - Throws: As ``handle(_:)``; `.notShared` if it is no socket.
-    public func hold() throws -> HeldSocket {
+    package func hold() throws -> HeldSocket {
         try inFolder { folder, name in
             let file = try folder.open(name, SharedFolder.pathOnly)
             guard file.kind == S_IFSOCK else {

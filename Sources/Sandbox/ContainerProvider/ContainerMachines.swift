@@ -1,13 +1,13 @@
-public import Machines
+package import Machines
 
 /// Machines that are unprivileged containers with a systemd of their own; a restore is a boot from frozen files.
-@_documentation(visibility: internal) public struct ContainerMachines: Provider {
+package struct ContainerMachines: Provider {
     /// `containers`.
-    public let name = "containers"
+    package let name = "containers"
     /// None: kernel, clock and disk are the host's.
-    public let capabilities: Set<Capability> = []
+    package let capabilities: Set<Capability> = []
     /// What a container cannot represent; a checkpoint's own list also depends on the host and the lab.
-    public let limits: [String] = ContainerMachines.limits(enforcingMemory: false)
+    package let limits: [String] = ContainerMachines.limits(enforcingMemory: false)
 
     static func limits(enforcingMemory: Bool) -> [String] {
         let unlimited = enforcingMemory ? "processors" : "memory and processors"
@@ -24,16 +24,16 @@ public import Machines
         "The sandbox gives k3s a mount at /var/lib/rancher, and the kubelet's feature gate KubeletInUserNamespace by a drop-in."
 
     /// Makes the provider; the host is not looked at before it is used.
-    public init() {}
+    package init() {}
 
     /// Half of the plan's memory, because containers have no kernel and no page cache of their own.
-    public func memoryMB(of plan: LabPlan) -> Int { plan.memoryMB / 2 }
+    package func memoryMB(of plan: LabPlan) -> Int { plan.memoryMB / 2 }
 
     /// Tries subordinate ids, a delegated cgroup, an overlay in a user namespace, and then one machine.
-    public func hostChecks() async -> [HostFinding] { await ContainerHost.findings() }
+    package func hostChecks() async -> [HostFinding] { await ContainerHost.findings() }
 
     /// Finds or builds the checkpoint, which holds the machines' files as the plays left them.
-    public func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint {
+    package func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint {
         let runtime = try await ContainerRuntime(for: builder)
         let key = try Self.key(over: runtime.image, for: builder)
         let entry = try await builder.cache.entry(
@@ -52,13 +52,13 @@ public import Machines
     }
 
     /// Whether the plays are still those of the checkpoint.
-    public func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool {
+    package func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool {
         try Self.key(over: checkpoint.runtime.image, for: builder).digest
             == checkpoint.description.digests["plays"]
     }
 
     /// Boots machines from the image's files.
-    public func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox {
+    package func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox {
         try await builder.boot(ContainerRuntime(for: builder), from: .image, purpose: purpose)
     }
 

@@ -9,7 +9,7 @@ extension HumanTable {
     ///   - yaml: A list of entries with `item` and `minutes`. Optional are `does`, which names a manual action, and
     ///     `answers`, a list of `prompt` and `type`.
     ///   - name: The file's name for messages.
-    public init(yaml: String, name: String) throws(OperatorError) {
+    package init(yaml: String, name: String) throws(OperatorError) {
         var entries: [Entry] = []
         do throws(YAMLError) {
             for node in try YAMLNode(parsing: yaml, file: name).list() {

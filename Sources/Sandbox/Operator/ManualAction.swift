@@ -1,5 +1,5 @@
 /// Something that a person does by hand, as the human's table names it under `does`.
-@_documentation(visibility: internal) public enum ManualAction: String, Sendable, CaseIterable {
+package enum ManualAction: String, Sendable, CaseIterable {
     /// Switches on each machine whose light is off, plugs in each loose network cable, and power-cycles each machine that is
     /// on but hangs.
     case bringBack = "bring-back"
@@ -16,7 +16,7 @@
     case tellBox = "tell-box"
 
     /// Whether it changes a machine, rather than the off-site box.
-    public var isAtTheMachines: Bool {
+    package var isAtTheMachines: Bool {
         switch self {
         case .bringBack, .powerCycle, .replace: true
         case .fetchDisk, .takeDiskBack, .tellBox: false
@@ -25,25 +25,25 @@
 }
 
 /// What the human saw and did on a manual action, for the journal.
-@_documentation(visibility: internal) public struct ManualActionReport: Sendable, Equatable {
+package struct ManualActionReport: Sendable, Equatable {
     /// What the human saw, such as `pi1 off; pi2 on; pi3 on`.
-    public var saw: String
+    package var saw: String
     /// What the human did about it, such as `switched on pi1`.
-    public var did: String
+    package var did: String
 
     /// Makes a report; see the properties.
-    public init(saw: String, did: String) {
+    package init(saw: String, did: String) {
         self.saw = saw
         self.did = did
     }
 
     /// Adds something else that the human saw and did.
-    public mutating func add(saw: String, did: String) {
+    package mutating func add(saw: String, did: String) {
         self.saw += "; " + saw
         self.did = self.did == "nothing" ? did : self.did + "; " + did
     }
 }
 
 /// Runs the human's manual actions; only a lab has one, because manual actions need machines.
-@_documentation(visibility: internal) public typealias ManualActionRunner =
+package typealias ManualActionRunner =
     @Sendable (ManualAction) async throws -> ManualActionReport

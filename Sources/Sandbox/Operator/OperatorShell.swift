@@ -11,7 +11,7 @@ import Synchronization
 /// One bash for a whole section: blocks are sourced in it one after the other, and variables persist.
 ///
 /// A failing step ends the shell, as it would end a script. Whatever happens, what a step printed is kept.
-@_documentation(visibility: internal) public final class OperatorShell: Sendable {
+package final class OperatorShell: Sendable {
     /// The host's folder that the shell knows as `$__drill_folder`.
     let folder: String
     /// The pid on the host of the process that leads the shell's group.
@@ -24,14 +24,14 @@ import Synchronization
     /// The command that starts the shell.
     ///
     /// - Parameter folder: The path at which the shell sees `ShellLaunch.folder`.
-    public static func command(folder: String) -> [String] {
+    package static func command(folder: String) -> [String] {
         ["/bin/bash", "--noprofile", "--norc", folder + "/" + ShellDriver.name]
     }
 
     /// Opens a shell for `body`, and afterwards ends it with everything that it started, whatever the outcome.
     ///
     /// - Throws: `OperatorError` with the shell's last output if it does not start; whatever `body` throws.
-    public static func with<Value: Sendable>(
+    package static func with<Value: Sendable>(
         _ launch: ShellLaunch, _ body: (OperatorShell) async throws -> Value
     ) async throws -> Value {
         // Without this, writing to a shell that has ended would kill the whole test run.

@@ -1,7 +1,7 @@
-public import Runbooks
+package import Runbooks
 
 /// Follows a section of the runbook in one shell, according to the runbook's settings.
-@_documentation(visibility: internal) public enum SectionFollower {
+package enum SectionFollower {
     /// Follows the section's steps in their order until one fails.
     ///
     /// Nothing is run unless every placeholder of every block is bound, every secret and file that the settings name is
@@ -13,7 +13,7 @@ public import Runbooks
     ///   - stepDeadline: How long one step may take; after it the shell is killed.
     ///   - errands: Runs the manual actions of the human's table.
     ///   - onEvent: Called for each event as it happens, in order.
-    public static func follow(
+    package static func follow(
         _ section: Section, in shell: OperatorShell, human: SimulatedHuman, bindings: [String: String],
         stepDeadline: Duration, errands: ManualActionRunner? = nil, onEvent: (SectionEvent) -> Void = { _ in }
     ) async -> SectionOutcome {

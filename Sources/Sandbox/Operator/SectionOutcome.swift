@@ -1,8 +1,8 @@
 package import Basics
-public import Runbooks
+package import Runbooks
 
 /// What happens while a section is followed, for the journal.
-@_documentation(visibility: internal) public enum SectionEvent: Sendable, Equatable {
+package enum SectionEvent: Sendable, Equatable {
     /// A step begins: its line, who does it, its item, and the script with its placeholders bound.
     case stepStarted(line: Int, role: Role, item: String, command: String)
     /// The human answered a prompt by typing the named secret.
@@ -14,9 +14,9 @@ public import Runbooks
 }
 
 /// The result of following a section.
-@_documentation(visibility: internal) public struct SectionOutcome: Sendable, Equatable {
+package struct SectionOutcome: Sendable, Equatable {
     /// How it ended.
-    public enum End: Sendable, Equatable {
+    package enum End: Sendable, Equatable {
         /// Every step succeeded; a section without steps is followed, too.
         case followed
         /// A step failed; none after it was run.
@@ -32,16 +32,16 @@ public import Runbooks
     }
 
     /// How it ended.
-    public var end: End
+    package var end: End
     /// The runbook's file name for messages.
-    public var file: String
+    package var file: String
     /// The steps that were begun, in their order.
-    public var steps: [StepRecord]
+    package var steps: [StepRecord]
     /// The declared minutes of the [HUMAN] items that were begun; they count towards recovery.
-    public var humanMinutes: Double
+    package var humanMinutes: Double
 
     /// What kept the section from being followed, as `CLUSTER_RECOVERY.md:LINE: …`; nil when nothing did.
-    public var message: String? {
+    package var message: String? {
         switch end {
         case .followed: nil
         case .failed(let line, let reason): "\(file):\(line): \(reason)"

@@ -1,4 +1,4 @@
-public import Boundary
+package import Boundary
 import Subprocess
 
 #if canImport(Darwin)
@@ -13,21 +13,21 @@ import Subprocess
 #endif
 
 /// How an operator's shell is started.
-@_documentation(visibility: internal) public struct ShellLaunch: Sendable {
+package struct ShellLaunch: Sendable {
     /// The host's whole argument list that starts the shell.
     ///
     /// It is `OperatorShell.command(folder:)`, preceded by what enters the operator's namespaces, if there are any.
-    public var command: [String]
+    package var command: [String]
     /// A folder of the host for this shell alone, through which blocks and the driver's notes pass.
     ///
     /// The shell sees it, writable, at the path given to `OperatorShell.command(folder:)`.
-    public var folder: String
+    package var folder: String
     /// The whole environment of the command's first process.
-    public var environment: [String: String]
+    package var environment: [String: String]
     private var wall = Wall.whole
 
     /// Describes a shell; nothing is started before `OperatorShell.with`.
-    public init(
+    package init(
         command: [String], folder: String,
         environment: [String: String] = ["PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8"]
     ) {
@@ -41,7 +41,7 @@ import Subprocess
     /// - Parameters:
     ///   - folder: A folder of the host for this shell alone, which sees it at `/steps`. It is created with mode 0700
     ///     if it does not exist.
-    public init(in namespace: Namespace, root: OperatorRoot, folder: String) throws(OperatorError) {
+    package init(in namespace: Namespace, root: OperatorRoot, folder: String) throws(OperatorError) {
         guard mkdir(folder, 0o700) == 0 || errno == EEXIST else {
             throw OperatorError(
                 "cannot make \(folder) for the operator's shell: \(String(cString: strerror(errno)))")

@@ -1,9 +1,9 @@
 import Foundation
-public import Runbooks
+package import Runbooks
 import Subprocess
 
 /// Has bash parse a runbook's steps, and ShellCheck look for variables that nothing sets; neither runs any of them.
-@_documentation(visibility: internal) public enum ShellLint {
+package enum ShellLint {
     /// The longest script that ShellCheck gets, because its run time grows faster than the script's length.
     private static let mostLines = 1_000
 
@@ -12,7 +12,7 @@ import Subprocess
     /// - Parameters:
     ///   - variables: Those that the operator's shell starts with.
     ///   - shellCheck: The program's name on `PATH`.
-    public static func check(
+    package static func check(
         _ sections: [SectionFinding], variables: Set<String>, shellCheck: String = "shellcheck"
     ) async throws -> (sections: [SectionFinding], notChecked: [String]) {
         let folder = FileManager.default.temporaryDirectory.appending(path: "runbook-check-\(UUID())").path

@@ -1,9 +1,9 @@
 import Runbooks
 
 /// The simulated operator: a table of manual steps, and the secrets to type.
-@_documentation(visibility: internal) public struct SimulatedHuman: Sendable {
+package struct SimulatedHuman: Sendable {
     /// The manual steps that the simulated operator knows.
-    public let table: HumanTable
+    package let table: HumanTable
     private let secrets: [String: String]
     private let slip: @Sendable (_ secretName: String, _ value: String) -> String
 
@@ -13,7 +13,7 @@ import Runbooks
     ///   - secrets: The secrets of the secret store, by the names that the table uses.
     ///   - slip: Returns the text to type in place of a secret, for tests of wrong secrets.
     /// - Throws: `OperatorError` if the table names a secret that is missing, or one that is not one plain line.
-    public init(
+    package init(
         table: HumanTable, secrets: [String: String],
         slip: @escaping @Sendable (_ secretName: String, _ value: String) -> String = { $1 }
     ) throws(OperatorError) {

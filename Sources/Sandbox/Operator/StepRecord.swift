@@ -1,31 +1,31 @@
-public import Runbooks
+package import Runbooks
 
 /// The result of one step, for the journal and the verdict.
 ///
 /// Secrets that the human typed are already replaced by their names; the journal redacts all others.
-@_documentation(visibility: internal) public struct StepRecord: Sendable, Equatable {
+package struct StepRecord: Sendable, Equatable {
     /// The Markdown line of the block's first line, or of the item if it has no block.
-    public var line: Int
+    package var line: Int
     /// Who did it.
-    public var role: Role
+    package var role: Role
     /// The script as it was run; empty for an item without a block.
-    public var command: String
+    package var command: String
     /// The step's standard output; for a manual step, what the terminal showed.
     ///
     /// At most 128 KiB are kept, half of them from each end.
-    public var stdout: String
+    package var stdout: String
     /// What it printed on standard error; bounded as `stdout` is.
-    public var stderr: String
+    package var stderr: String
     /// The exit status; nil if nothing was run, or if the shell was killed or replaced.
-    public var exit: Int32?
+    package var exit: Int32?
     /// How long it took, in seconds of this host.
-    public var seconds: Double
+    package var seconds: Double
     /// How many bytes of output are not in `stdout` and `stderr`.
-    public var omittedBytes: Int
+    package var omittedBytes: Int
     /// The Markdown line that failed; nil when the step succeeded.
-    public var failedLine: Int?
+    package var failedLine: Int?
     /// Why it failed; nil when it succeeded.
-    public var reason: String?
+    package var reason: String?
     /// The parts of ``reason``; nil if the step succeeded or its block was not run.
     var facts: [String]?
     /// The commands that failed without ending the step, each once.

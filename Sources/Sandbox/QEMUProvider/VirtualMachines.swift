@@ -1,24 +1,24 @@
-public import Machines
+package import Machines
 
 /// Machines with a kernel of their own, run by QEMU; a checkpoint holds their memory.
-@_documentation(visibility: internal) public struct VirtualMachines: Provider {
+package struct VirtualMachines: Provider {
     /// `qemu`.
-    public let name = "qemu"
+    package let name = "qemu"
     /// All capabilities.
-    public let capabilities = Set(Capability.allCases)
+    package let capabilities = Set(Capability.allCases)
     /// What a virtual machine cannot represent.
-    public let limits = [
+    package let limits = [
         "Hardware is virtual: firmware, boot loader and the real disks and network are not rehearsed."
     ]
 
     /// Makes the provider; the host is not looked at before it is used.
-    public init() {}
+    package init() {}
 
     /// All the memory of the plan's machines.
-    public func memoryMB(of plan: LabPlan) -> Int { plan.memoryMB }
+    package func memoryMB(of plan: LabPlan) -> Int { plan.memoryMB }
 
     /// Tries whether QEMU for this host's processor starts.
-    public func hostChecks() async -> [HostFinding] {
+    package func hostChecks() async -> [HostFinding] {
         do {
             return [HostFinding("QEMU", seen: try await Architecture.host.programVersion())]
         } catch {
@@ -27,7 +27,7 @@ public import Machines
     }
 
     /// Finds or builds the checkpoint: the healthy lab with its memory, layered on the provisioned disks and the image.
-    public func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint {
+    package func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint {
         let disks = Self.disks(for: builder)
         let runtime = try await QEMURuntime(disks: disks, for: builder)
         let (provisioned, digests) = try await disks.provisioned(with: runtime)
@@ -51,12 +51,12 @@ public import Machines
     }
 
     /// Whether the image's recipe and the plays are still those of the checkpoint.
-    public func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool {
+    package func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool {
         try Self.disks(for: builder).isCurrent(checkpoint)
     }
 
     /// Boots machines from the image's disk.
-    public func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox {
+    package func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox {
         let runtime = try await QEMURuntime(disks: Self.disks(for: builder), for: builder)
         return try await builder.boot(runtime, from: .image, purpose: purpose)
     }

@@ -1,30 +1,30 @@
 import Synchronization
 
 /// Thrown by a probe when what is waited for can no longer happen.
-@_documentation(visibility: internal) public struct Hopeless: Error, Sendable, CustomStringConvertible {
+package struct Hopeless: Error, Sendable, CustomStringConvertible {
     /// Why waiting longer is no use.
-    public var reason: String
+    package var reason: String
 
     /// Ends a wait at once.
-    public init(_ reason: String) { self.reason = reason }
+    package init(_ reason: String) { self.reason = reason }
 
     /// The reason.
-    public var description: String { reason }
+    package var description: String { reason }
 }
 
 /// A wait that ended without what it waited for.
-@_documentation(visibility: internal) public struct WaitError: Error, Sendable, CustomStringConvertible {
+package struct WaitError: Error, Sendable, CustomStringConvertible {
     /// What was waited for.
-    public var what: String
+    package var what: String
     /// How long it was waited for.
-    public var waited: Duration
+    package var waited: Duration
     /// What the probe last saw: its last error, or that it saw nothing yet.
-    public var lastSeen: String
+    package var lastSeen: String
     /// Whether the wait ended early, because what was waited for could no longer happen.
-    public var hopeless: Bool
+    package var hopeless: Bool
 
     /// What, after how long, and what was last seen.
-    public var description: String { explanation.sentence }
+    package var description: String { explanation.sentence }
 }
 
 extension WaitError: Explained {
@@ -47,7 +47,7 @@ extension WaitError: Explained {
 ///
 /// - Throws: `WaitError`, or `CancellationError` when the waiting task is cancelled.
 @discardableResult
-@_documentation(visibility: internal) public func eventually<Value: Sendable>(
+package func eventually<Value: Sendable>(
     _ what: String,
     within: Duration,
     every: Duration = .milliseconds(50),

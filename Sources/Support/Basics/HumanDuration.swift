@@ -2,7 +2,7 @@ extension Double {
     /// This number of seconds in readable form: `35 ms`, `4.2 s`, `3 min 05 s`, `1 h 02 min`.
     ///
     /// A negative or non-finite number is `?`.
-    public var asTime: String {
+    package var asTime: String {
         guard isFinite, self >= 0, self < 1e12 else { return "?" }
         let milliseconds = Int((self * 1_000).rounded())
         if milliseconds < 100 { return "\(milliseconds) ms" }
@@ -19,13 +19,13 @@ extension Double {
 
 extension Duration {
     /// This duration in readable form, such as `3 min 05 s`.
-    public var asTime: String { seconds.asTime }
+    package var asTime: String { seconds.asTime }
 
     /// Like ``asTime``, but without the decimal of a whole number, for a sentence: `30 s`, and not `30.0 s`.
-    public var inWords: String { asTime.replacing(".0 s", with: " s") }
+    package var inWords: String { asTime.replacing(".0 s", with: " s") }
 
     /// This duration in seconds, rounded to the millisecond: the form that verdicts and journals hold.
-    public var seconds: Double {
+    package var seconds: Double {
         let (whole, attoseconds) = components
         return ((Double(whole) + Double(attoseconds) / 1e18) * 1_000).rounded() / 1_000
     }

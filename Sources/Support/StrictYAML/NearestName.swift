@@ -1,7 +1,7 @@
 /// Suggests what was meant by a name that does not exist.
-@_documentation(visibility: internal) public enum NearestName {
+package enum NearestName {
     /// The valid name with the fewest edits from `name`; nil if none is close enough to be a typing mistake.
-    public static func to(_ name: String, among valid: some Sequence<String>) -> String? {
+    package static func to(_ name: String, among valid: some Sequence<String>) -> String? {
         let typed = Array(name.lowercased())
         return valid.map { (edits: distance(typed, Array($0.lowercased())), name: $0) }
             .filter { $0.edits <= max(2, typed.count / 3) }
@@ -9,7 +9,7 @@
     }
 
     /// The end of an error about `name`: the nearest valid name, or else all of them.
-    public static func hint(for name: String, among valid: some Sequence<String>) -> String {
+    package static func hint(for name: String, among valid: some Sequence<String>) -> String {
         let valid = valid.sorted()
         if let nearest = to(name, among: valid) { return "did you mean `\(nearest)`?" }
         return valid.isEmpty ? "there are none" : "expected one of: \(valid.joined(separator: ", "))"

@@ -1,20 +1,20 @@
 /// A mistake in a YAML file that a person wrote, with its place.
-@_documentation(visibility: internal)
-public struct YAMLError: Error, Sendable, Equatable, CustomStringConvertible {
+
+package struct YAMLError: Error, Sendable, Equatable, CustomStringConvertible {
     /// The file, as it was named to the reader.
-    public let file: String
+    package let file: String
     /// The line, counted from 1; nil if the mistake is not in any one line.
-    public let line: Int?
+    package let line: Int?
     /// What is wrong, and what would be right.
-    public let message: String
+    package let message: String
 
     /// Makes an error; see the properties.
-    public init(file: String, line: Int?, message: String) {
+    package init(file: String, line: Int?, message: String) {
         self.file = file
         self.line = line
         self.message = message
     }
 
     /// `file:line: message`, which editors can jump to.
-    public var description: String { "\(file)\(line.map { ":\($0)" } ?? ""): \(message)" }
+    package var description: String { "\(file)\(line.map { ":\($0)" } ?? ""): \(message)" }
 }

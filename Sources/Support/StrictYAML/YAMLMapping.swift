@@ -1,22 +1,22 @@
 /// A mapping with known keys; any other key is an error that names the nearest valid one.
-@_documentation(visibility: internal) public struct YAMLMapping: Sendable {
+package struct YAMLMapping: Sendable {
     /// One key with its value.
-    public struct Entry: Sendable {
+    package struct Entry: Sendable {
         /// The key.
-        public let key: String
+        package let key: String
         /// The key's line, counted from 1.
-        public let line: Int
+        package let line: Int
         /// The value.
-        public let value: YAMLNode
+        package let value: YAMLNode
 
         /// The key as a value of its own, to read it as a name or to report an error at it.
-        public var keyNode: YAMLNode {
+        package var keyNode: YAMLNode {
             YAMLNode(file: value.file, line: line, path: value.path, content: .scalar(key, isPlain: false))
         }
     }
 
     /// The mapping as a value, for errors about all of it.
-    public let node: YAMLNode
+    package let node: YAMLNode
     private let entries: [Entry]
 
     init(_ node: YAMLNode, keys: [String]) throws(YAMLError) {
@@ -33,18 +33,18 @@
     }
 
     /// The value of a key; nil if the key is absent or its value is null.
-    public subscript(key: String) -> YAMLNode? {
+    package subscript(key: String) -> YAMLNode? {
         entries.first { $0.key == key && !$0.value.isNull }?.value
     }
 
     /// The value of a key that must be there.
-    public func require(_ key: String) throws(YAMLError) -> YAMLNode {
+    package func require(_ key: String) throws(YAMLError) -> YAMLNode {
         guard let value = self[key] else { throw node.error("the key `\(key)` is missing") }
         return value
     }
 
     /// The one of these keys that is there, with its value; none or several are an error.
-    public func exactlyOne(of keys: [String]) throws(YAMLError) -> (key: String, value: YAMLNode) {
+    package func exactlyOne(of keys: [String]) throws(YAMLError) -> (key: String, value: YAMLNode) {
         let found = keys.compactMap { key in self[key].map { (key, $0) } }
         guard let only = found.first, found.count == 1 else {
             throw node.error("expected exactly one of the keys \(keys.joined(separator: ", "))")

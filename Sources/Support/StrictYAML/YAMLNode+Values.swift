@@ -1,28 +1,28 @@
 extension YAMLNode {
     /// Whether nothing was written here, or `null` or `~`.
-    public var isNull: Bool {
+    package var isNull: Bool {
         guard case .scalar(let text, isPlain: true) = content else { return false }
         return ["", "~", "null", "Null", "NULL"].contains(text)
     }
 
     /// Whether it is a mapping, for values that have a short form and a long one.
-    public var isMapping: Bool {
+    package var isMapping: Bool {
         if case .mapping = content { true } else { false }
     }
 
     /// Whether it is a list.
-    public var isList: Bool {
+    package var isList: Bool {
         if case .list = content { true } else { false }
     }
 
     /// The text as it was written, so that a version like `1.10` keeps its zero.
-    public func string() throws(YAMLError) -> String {
+    package func string() throws(YAMLError) -> String {
         guard case .scalar(let text, _) = content, !isNull else { throw mismatch("text") }
         return text
     }
 
     /// A whole number within a range.
-    public func int(in range: ClosedRange<Int> = .min ... .max) throws(YAMLError) -> Int {
+    package func int(in range: ClosedRange<Int> = .min ... .max) throws(YAMLError) -> Int {
         guard case .scalar(let text, isPlain: true) = content, let number = Int(text) else {
             throw mismatch("a whole number")
         }
@@ -35,14 +35,14 @@ extension YAMLNode {
     }
 
     /// A number.
-    public func double() throws(YAMLError) -> Double {
+    package func double() throws(YAMLError) -> Double {
         guard case .scalar(let text, isPlain: true) = content, let number = Double(text), number.isFinite
         else { throw mismatch("a number") }
         return number
     }
 
     /// `true` or `false`, also in YAML 1.1's spellings `yes`, `no`, `on` and `off`.
-    public func bool() throws(YAMLError) -> Bool {
+    package func bool() throws(YAMLError) -> Bool {
         if case .scalar(let text, isPlain: true) = content {
             if ["true", "yes", "on"].contains(text.lowercased()) { return true }
             if ["false", "no", "off"].contains(text.lowercased()) { return false }
@@ -51,14 +51,14 @@ extension YAMLNode {
     }
 
     /// A duration with its unit: `200ms`, `1.5s`, `2m`, `1h` or `3d`.
-    public func duration() throws(YAMLError) -> Duration {
+    package func duration() throws(YAMLError) -> Duration {
         let seconds = ["ms": 0.001, "s": 1, "m": 60, "min": 60, "h": 3600, "d": 86400]
         guard let value = quantity(in: seconds) else { throw mismatch("a duration such as 200ms, 30s or 2m") }
         return .milliseconds(Int((value * 1000).rounded()))
     }
 
     /// A size in mebibytes, written with its unit: `512MiB` or `2GiB`.
-    public func mebibytes() throws(YAMLError) -> Int {
+    package func mebibytes() throws(YAMLError) -> Int {
         guard let value = quantity(in: ["MiB": 1, "Mi": 1, "GiB": 1024, "Gi": 1024]), value >= 1 else {
             throw mismatch("a size such as 512MiB or 2GiB")
         }
@@ -66,7 +66,7 @@ extension YAMLNode {
     }
 
     /// One of some names; `what` is what they are called in the error, such as `machine`.
-    public func choice(_ what: String, among valid: some Collection<String>) throws(YAMLError) -> String {
+    package func choice(_ what: String, among valid: some Collection<String>) throws(YAMLError) -> String {
         let name = try string()
         guard valid.contains(name) else {
             throw error("unknown \(what) `\(name)`; \(NearestName.hint(for: name, among: valid))")
@@ -75,7 +75,7 @@ extension YAMLNode {
     }
 
     /// A case of an enumeration, by its raw value.
-    public func choice<Choice: CaseIterable & RawRepresentable<String>>(
+    package func choice<Choice: CaseIterable & RawRepresentable<String>>(
         _ what: String, of type: Choice.Type
     ) throws(YAMLError) -> Choice {
         let name = try choice(what, among: Choice.allCases.map(\.rawValue))
@@ -84,41 +84,41 @@ extension YAMLNode {
     }
 
     /// The items of a list; null is an empty list.
-    public func list() throws(YAMLError) -> [YAMLNode] {
+    package func list() throws(YAMLError) -> [YAMLNode] {
         if case .list(let items) = content { return items }
         guard isNull else { throw mismatch("a list") }
         return []
     }
 
     /// The items of a list, or the value itself as the only one.
-    public func oneOrMany() -> [YAMLNode] { (try? list()) ?? [self] }
+    package func oneOrMany() -> [YAMLNode] { (try? list()) ?? [self] }
 
     /// A list of texts.
-    public func strings() throws(YAMLError) -> [String] {
+    package func strings() throws(YAMLError) -> [String] {
         try list().map { item throws(YAMLError) in try item.string() }
     }
 
     /// The entries of a mapping whose keys are the user's own names, in the file's order; null has none.
-    public func entries() throws(YAMLError) -> [YAMLMapping.Entry] {
+    package func entries() throws(YAMLError) -> [YAMLMapping.Entry] {
         if case .mapping(let entries) = content { return entries }
         guard isNull else { throw mismatch("keys with values") }
         return []
     }
 
     /// A mapping of the user's own names to texts.
-    public func stringsByKey() throws(YAMLError) -> [String: String] {
+    package func stringsByKey() throws(YAMLError) -> [String: String] {
         var values: [String: String] = [:]
         for entry in try entries() { values[entry.key] = try entry.value.string() }
         return values
     }
 
     /// A mapping that may have only these keys.
-    public func mapping(keys: [String]) throws(YAMLError) -> YAMLMapping {
+    package func mapping(keys: [String]) throws(YAMLError) -> YAMLMapping {
         try YAMLMapping(self, keys: keys)
     }
 
     /// A mapping that accepts any keys, for when other code checks them.
-    public func anyMapping() throws(YAMLError) -> YAMLMapping {
+    package func anyMapping() throws(YAMLError) -> YAMLMapping {
         try YAMLMapping(self, keys: entries().map(\.key))
     }
 

@@ -3,7 +3,7 @@ import Yams
 /// A value in a YAML file that knows its place, and is read only as the type that it has.
 ///
 /// Anchors, aliases and merge keys are resolved. Every accessor throws a ``YAMLError`` with file and line.
-@_documentation(visibility: internal) public struct YAMLNode: Sendable {
+package struct YAMLNode: Sendable {
     enum Content: Sendable {
         /// `isPlain` is false for quoted text, which is never a number, a boolean or null.
         case scalar(String, isPlain: Bool)
@@ -12,24 +12,24 @@ import Yams
     }
 
     /// The file, as it was named to the reader.
-    public let file: String
+    package let file: String
     /// The line on which the value begins, counted from 1.
-    public let line: Int
+    package let line: Int
     /// The keys that lead to it, such as `machines.db.memory`; empty for the document itself.
-    public let path: String
+    package let path: String
     let content: Content
 
     /// The most values that a document may have once its aliases are expanded.
     static let mostValues = 200_000
 
     /// Reads a file; `name` is what errors call it, by default its path.
-    public init(contentsOf path: String, name: String? = nil) throws(YAMLError) {
+    package init(contentsOf path: String, name: String? = nil) throws(YAMLError) {
         let file = try TextFile(path, name: name)
         try self.init(parsing: file.text(), file: file.name)
     }
 
     /// Parses one document; an empty one is null.
-    public init(parsing text: String, file: String) throws(YAMLError) {
+    package init(parsing text: String, file: String) throws(YAMLError) {
         let root = try YAMLSyntax(text, file: file).document()
         var budget = Self.mostValues
         try self.init(root ?? Node(""), file: file, path: "", near: 1, budget: &budget)
@@ -83,7 +83,7 @@ import Yams
     }
 
     /// An error at this value, which names the keys that lead to it.
-    public func error(_ message: String) -> YAMLError {
+    package func error(_ message: String) -> YAMLError {
         var message = path.isEmpty ? message : "\(path): \(message)"
         // Without this hint, the message would show a value that looks right.
         if case .scalar(let text, _) = content, text.hasOddSpace { message += " (it has a no-break space)" }

@@ -1,4 +1,4 @@
-public import Evidence
+package import Evidence
 import Foundation
 import Judges
 import Machines
@@ -141,7 +141,7 @@ extension CaseRun {
     ///
     /// `draft` holds the results of the checks before the case, such as the isolation test. If one of them has failed,
     /// `body` is skipped and the case is unproven.
-    public static func run(
+    package static func run(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft,
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {

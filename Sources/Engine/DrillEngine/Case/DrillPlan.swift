@@ -1,41 +1,41 @@
 import Evidence
 import Judges
-public import Operator
-public import Runbooks
+package import Operator
+package import Runbooks
 
 /// The inputs of one case of a drill: the section, the budgets and the manual steps.
-@_documentation(visibility: internal) public struct DrillPlan: Sendable {
+package struct DrillPlan: Sendable {
     /// The drill's name, as it is written in RECOVERY_MAP.md.
-    public var drill: String
+    package var drill: String
     /// The case's name.
-    public var caseName: String
+    package var caseName: String
     /// The section of the runbook that recovers the lab.
-    public var section: Section
+    package var section: Section
     /// The row of RECOVERY_MAP.md with the budgets.
-    public var row: RecoveryMap.Row
+    package var row: RecoveryMap.Row
     /// SHA-256 of the drill's own sources; nil if they could not be read.
-    public var drillSHA256: String?
+    package var drillSHA256: String?
     /// The values of the `<placeholders>` in the section's blocks.
-    public var bindings: [String: String]
+    package var bindings: [String: String]
     /// The actions of the simulated operator at [HUMAN] items.
-    public var human: HumanTable
+    package var human: HumanTable
     /// Wrong values that the simulated operator types, by the secret's name; only tests set this.
-    public var slips: [String: String] = [:]
+    package var slips: [String: String] = [:]
     /// Called with a line of progress whenever something happens.
-    public var say: @Sendable (String) -> Void = { _ in }
+    package var say: @Sendable (String) -> Void = { _ in }
     /// How long one step may take before it is cut off.
-    public var stepDeadline: Duration
+    package var stepDeadline: Duration
     /// Whether a person recovers the lab by hand, rather than the section.
-    public var isByHand = false
+    package var isByHand = false
     /// How long each part of the lab may take to become healthy after the section has been followed.
     ///
     /// After this time the recovery has failed, even if its budget is not used up.
-    public var settling: Duration = .seconds(300)
+    package var settling: Duration = .seconds(300)
 
     /// How this run has altered the section on purpose, such as `without line 12`; nil if the section is as written.
     ///
     /// The verdict of such a run never counts as evidence for the runbook.
-    public var mutation: String?
+    package var mutation: String?
     /// Nil for an ordinary case.
     var variant: NightVariant?
     /// The only step after which the operator starts the section over; nil unless `BreakSearch` sets it.

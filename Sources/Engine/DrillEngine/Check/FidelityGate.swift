@@ -1,13 +1,13 @@
 import DrillManifest
-public import Evidence
+package import Evidence
 import Judges
 
 /// A check that a healthy lab is enough like production; it needs neither a fault nor a section of the runbook.
-public struct FidelityGate: Sendable, CustomStringConvertible {
+package struct FidelityGate: Sendable, CustomStringConvertible {
     /// The name, such as `Parity`, that is used in verdicts, in the policy of `drillctl gate`, and for the test suite.
-    public let name: String
+    package let name: String
     /// One sentence that says what this check proves about the lab.
-    public let summary: String
+    package let summary: String
     let judgesDrift: Bool
     package let check: @Sendable (CheckRun) async throws -> Void
     /// The title of the section with which ``check`` changes the lab; nil if it changes nothing.
@@ -25,14 +25,14 @@ public struct FidelityGate: Sendable, CustomStringConvertible {
     }
 
     /// Its summary, which Swift Testing shows for the test case.
-    public var description: String { summary }
+    package var description: String { summary }
 }
 
 extension DrillFixture {
     /// Starts a new sandbox, and runs `gate` in it.
     ///
     /// - Throws: An error if no sandbox could be started for the gate.
-    public func run(
+    package func run(
         _ gate: FidelityGate, in run: CurrentRun = .on(.verdicts)
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let label = CaseLabel(.gate, drill: gate.name, name: gate.summary, say: environment.say)

@@ -1,16 +1,16 @@
-public import DrillManifest
+package import DrillManifest
 
 /// The checkout's commit, and whether any file differs from it.
 ///
 /// Evidence records both, because a verdict from a dirty tree does not prove that the commit works.
-@_documentation(visibility: internal) public struct Commit: Sendable, Equatable {
+package struct Commit: Sendable, Equatable {
     /// The commit's id, or "unknown" outside of a repository.
-    public let id: String
+    package let id: String
     /// Whether anything differs from that commit; true if that is unknown.
-    public let dirty: Bool
+    package let dirty: Bool
 
     /// Reads the state of a checkout from git.
-    public init(of checkout: Checkout) async {
+    package init(of checkout: Checkout) async {
         // Git blocks while it runs, so it gets a thread of its own.
         let state = await Git(in: checkout.path).offPool { git in
             let id = git.answer(["rev-parse", "HEAD"]) ?? "unknown"

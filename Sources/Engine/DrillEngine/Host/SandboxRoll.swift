@@ -1,23 +1,23 @@
 import Boundary
 import DrillManifest
 import Foundation
-public import Machines
+package import Machines
 
 /// The sandboxes that exist on this host, whichever process owns them.
-@_documentation(visibility: internal) public struct SandboxRoll: Sendable {
+package struct SandboxRoll: Sendable {
     /// One sandbox.
-    public struct Entry: Sendable {
+    package struct Entry: Sendable {
         /// The sandbox's id.
-        public let id: String
+        package let id: String
         /// The sandbox's folder on this host.
-        public let folder: String
+        package let folder: String
         /// The owning process's description of the sandbox, such as its purpose; nil if that file cannot be read.
-        public let record: LeaseRecord?
+        package let record: LeaseRecord?
         /// Whether the process that owns the sandbox is alive; if not, the next run removes the sandbox.
-        public let isOwned: Bool
+        package let isOwned: Bool
 
         /// The sorted names of the sandbox's machines.
-        public var machines: [String] {
+        package var machines: [String] {
             if let machines = record?.machines { return machines.sorted() }
             // If the record does not list the machines, every folder that contains a VM disk counts as one.
             let shared = RunFolders.shared(in: folder)
@@ -30,29 +30,29 @@ public import Machines
         }
 
         /// The details needed to enter the sandbox; nil if its owner has exited or does not allow visitors yet.
-        public var wayIn: WayIn? { isOwned ? WayIn(folder: folder) : nil }
+        package var wayIn: WayIn? { isOwned ? WayIn(folder: folder) : nil }
 
         /// The path of a marker file that keeps the sandbox running for debugging, until `drillctl release` removes the
         /// file.
-        public var holdFile: String { "\(folder)/hold" }
+        package var holdFile: String { "\(folder)/hold" }
 
         /// Whether the sandbox is kept for debugging.
         ///
         /// That happens after a failed build. With KEEP=1, it also happens after a case that did not pass.
-        public var isKept: Bool { FileManager.default.fileExists(atPath: holdFile) }
+        package var isKept: Bool { FileManager.default.fileExists(atPath: holdFile) }
 
         /// Whether the sandbox belongs to `drillctl up`.
-        public var isSupervised: Bool { record?.purpose == SandboxRoll.supervised }
+        package var isSupervised: Bool { record?.purpose == SandboxRoll.supervised }
     }
 
     /// The value of `LeaseRecord.purpose` that marks a sandbox as started by `drillctl up`.
-    public static let supervised = "drillctl up"
+    package static let supervised = "drillctl up"
 
     /// All sandboxes, sorted by id.
-    public let entries: [Entry]
+    package let entries: [Entry]
 
     /// Lists the sandboxes that have a folder in `runs`.
-    public init(runs: RunFolders) {
+    package init(runs: RunFolders) {
         entries = runs.sandboxes.map { id in
             Entry(
                 id: id, folder: runs.folder(of: id), record: runs.record(of: id), isOwned: runs.isHeld(id))
@@ -60,12 +60,12 @@ public import Machines
     }
 
     /// The sandboxes that `drillctl up` has started, and whose owning process is still alive.
-    public var up: [Entry] { entries.filter { $0.isSupervised && $0.isOwned } }
+    package var up: [Entry] { entries.filter { $0.isSupervised && $0.isOwned } }
 
     /// Returns the sandbox with this id.
     ///
     /// - Throws: ``DrillError`` that lists the existing ids, if there is no such sandbox.
-    public func entry(_ id: String) throws -> Entry {
+    package func entry(_ id: String) throws -> Entry {
         guard let entry = entries.first(where: { $0.id == id }) else {
             let existingIDs = entries.isEmpty ? "none exists" : entries.map(\.id).joined(separator: ", ")
             throw DrillError("there is no sandbox \(id)", lastSeen: existingIDs, next: "see `drillctl list`")
@@ -77,7 +77,7 @@ public import Machines
     ///
     /// - Parameter id: The sandbox's id, or nil for this project's only open sandbox.
     /// - Throws: ``DrillError`` if no open sandbox matches, or if several do.
-    public func open(_ id: String?) throws -> (entry: Entry, way: WayIn) {
+    package func open(_ id: String?) throws -> (entry: Entry, way: WayIn) {
         guard let id else { return try onlyOpenSandbox() }
         let entry = try entry(id)
         if let way = entry.wayIn { return (entry, way) }

@@ -6,11 +6,11 @@ import Machines
 ///
 /// The owner writes them into the sandbox's folder as soon as people may enter. That is during a build, after
 /// `drillctl up` or `drillctl break`, and when the lab is kept after a failure.
-@_documentation(visibility: internal) public struct WayIn: Sendable, Codable {
+package struct WayIn: Sendable, Codable {
     /// The sandbox's machines by name, each with its address.
-    public let machines: [String: String]
+    package let machines: [String: String]
     /// The name of the provider that created the machines.
-    public let provider: String?
+    package let provider: String?
     /// The start of a command line that runs a program on the operator's side of the sandbox.
     private let door: [String]
 
@@ -19,7 +19,7 @@ import Machines
     /// Another process can read that file to run commands on the operator's side, which this function also sets up.
     ///
     /// - Throws: An error of the file system.
-    public static func leave(to system: any SystemUnderTest) throws {
+    package static func leave(to system: any SystemUnderTest) throws {
         let sandbox = system.sandbox
         // Unlike a drill, the person who enters may see uncommitted files.
         let operatorSide = try system.operatorRoot(isDrilled: false)
@@ -30,7 +30,7 @@ import Machines
 
     /// Returns the command line that runs `command` on the operator's side, with `terminal` as the value of
     /// `TERM`.
-    public func command(_ command: [String], terminal: String?) -> [String] {
+    package func command(_ command: [String], terminal: String?) -> [String] {
         door + ["/usr/bin/env", "TERM=\(terminal ?? "dumb")"] + command
     }
 
@@ -39,7 +39,7 @@ import Machines
 
 extension WayIn {
     /// Reads the file that says how to enter the sandbox in `folder`; returns nil if that file is not written yet.
-    public init?(folder: String) {
+    package init?(folder: String) {
         guard let way = saved(WayIn.self, at: Self.file(in: folder)) else { return nil }
         self = way
     }

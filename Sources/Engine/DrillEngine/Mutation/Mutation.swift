@@ -1,5 +1,5 @@
 import Evidence
-public import Runbooks
+package import Runbooks
 
 /// Something that is done differently in one run of a case: a ``Mutation``, or the removal of an ``Exemption``.
 protocol Alteration: Sendable {
@@ -10,7 +10,7 @@ protocol Alteration: Sendable {
 }
 
 /// One change to a drill, made to see whether the drill notices it.
-@_documentation(visibility: internal) public enum Mutation: Sendable, Hashable {
+package enum Mutation: Sendable, Hashable {
     /// Nothing is changed; the other mutations are meaningful only if this run passes.
     case none
     /// The section has no steps, so the lab should stay broken.
@@ -21,7 +21,7 @@ protocol Alteration: Sendable {
     case without(Step)
 
     /// The name of the mutation in verdicts and tables.
-    public var name: String {
+    package var name: String {
         switch self {
         case .none: "as written"
         case .emptySection: Verdict.emptySection

@@ -2,21 +2,21 @@ import Evidence
 import Runbooks
 
 /// The results of the mutations of one drill.
-@_documentation(visibility: internal) public struct MutationReport: Sendable, Encodable {
+package struct MutationReport: Sendable, Encodable {
     /// The result of a case that ran as written, with an empty section, or without its fault.
     ///
     /// For these three runs, the correct verdict is known in advance. For example, an empty section should fail.
-    public struct Control: Sendable, Encodable {
+    package struct Control: Sendable, Encodable {
         /// The case.
-        public let `case`: String
+        package let `case`: String
         /// The name of the mutation.
-        public let mutation: String
+        package let mutation: String
         /// The verdict.
-        public let verdict: String
+        package let verdict: String
         /// Whether this is the verdict that a correct drill should give.
-        public let asExpected: Bool
+        package let asExpected: Bool
         /// The verdict's reason.
-        public let reason: String
+        package let reason: String
 
         init(_ mutation: Mutation, of one: DrillCase, _ verdict: Verdict) {
             self.case = one.name
@@ -28,9 +28,9 @@ import Runbooks
     }
 
     /// The result of the drill without one step.
-    public struct StepResult: Sendable, Encodable {
+    package struct StepResult: Sendable, Encodable {
         /// Whether the recovery needs a step.
-        public enum Need: String, Sendable, Encodable {
+        package enum Need: String, Sendable, Encodable {
             /// At least one case fails without the step.
             case needed
             /// Every case passes without the step, but the step only runs commands that change nothing, such as a check.
@@ -42,15 +42,15 @@ import Runbooks
         }
 
         /// The step's line in the runbook.
-        public let line: Int
+        package let line: Int
         /// The text of the step.
-        public let step: String
+        package let step: String
         /// Whether the recovery needs this step.
-        public let finding: Need
+        package let finding: Need
         /// The case that failed or was unproven without the step; nil if all cases passed.
-        public let `case`: String?
+        package let `case`: String?
         /// Why a case did not pass without the step; nil if all cases passed.
-        public let reason: String?
+        package let reason: String?
 
         init(_ step: Step, without verdicts: [Verdict]) {
             let failed = verdicts.first { $0.result == .failed }
@@ -82,11 +82,11 @@ import Runbooks
     }
 
     /// The drill.
-    public let drill: String
+    package let drill: String
     /// The results of the drill as written, with an empty section, and without its fault.
-    public var controls: [Control] = []
+    package var controls: [Control] = []
     /// The steps, in the runbook's order.
-    public var steps: [StepResult] = []
+    package var steps: [StepResult] = []
     package var exemptions: [ExemptionResult] = []
 
     var passesAsWritten: Bool {
@@ -98,7 +98,7 @@ import Runbooks
     ///
     /// Every control must have its expected verdict. Every step must be needed, unless its commands change nothing.
     /// Every exemption must be needed.
-    public var isSound: Bool {
+    package var isSound: Bool {
         let controlsAreRight = controls.allSatisfy(\.asExpected)
         let stepsAreUseful = steps.allSatisfy { $0.finding == .needed || $0.finding == .onlyLooks }
         let exemptionsAreNeeded = exemptions.allSatisfy { $0.finding == .needed }

@@ -8,9 +8,9 @@ import Synchronization
 ///
 /// The verdicts of these runs are saved in a separate folder of the evidence, so that an interrupted test can resume.
 /// The gate may read them too, as proof that a drill fails with an empty section.
-@_documentation(visibility: internal) public final class MutationRun: Sendable {
+package final class MutationRun: Sendable {
     /// The kinds of mutation.
-    public enum Part: String, Sendable, CaseIterable {
+    package enum Part: String, Sendable, CaseIterable {
         /// Runs the drill with an empty section.
         case empty
         /// Runs the drill without its fault.
@@ -41,7 +41,7 @@ import Synchronization
     /// Prepares the mutations of some cases of one drill.
     ///
     /// If `resumes` is true, a mutation that has a verdict from an earlier run is not run again.
-    public init(_ fixture: DrillFixture, cases: [DrillCase], parts: Set<Part>, resumes: Bool) throws {
+    package init(_ fixture: DrillFixture, cases: [DrillCase], parts: Set<Part>, resumes: Bool) throws {
         self.fixture = fixture
         self.cases = cases
         self.parts = parts
@@ -53,7 +53,7 @@ import Synchronization
     /// Runs the controls, and then tests whether each step is needed.
     ///
     /// As many cases run at the same time as the host has room for.
-    public func report() async throws -> MutationReport {
+    package func report() async throws -> MutationReport {
         guard let drill = cases.first?.drill else { throw DrillError("there is no case to mutate") }
         let controls = plannedControls()
         let casesOfStep = try casesByStep(of: drill)

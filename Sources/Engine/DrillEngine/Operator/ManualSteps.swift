@@ -1,8 +1,8 @@
-public import Machines
-public import Operator
+package import Machines
+package import Operator
 
 /// Simulates the steps that a person does at the machines, such as switching one on.
-@_documentation(visibility: internal) public struct ManualSteps: Sendable {
+package struct ManualSteps: Sendable {
     private let sandbox: Sandbox
     private let introduce: @Sendable (any Machine) async throws -> Void
     /// Ends the faults that only a person can fix, such as a bad cable, and returns their descriptions.
@@ -17,7 +17,7 @@ public import Operator
     /// Prepares the manual steps of a sandbox.
     ///
     /// - Parameter introduce: Sets up SSH keys, so that the operator can log in to a blank machine that replaces an old one.
-    public init(in sandbox: Sandbox, introduce: @escaping @Sendable (any Machine) async throws -> Void) {
+    package init(in sandbox: Sandbox, introduce: @escaping @Sendable (any Machine) async throws -> Void) {
         self.sandbox = sandbox
         self.introduce = introduce
     }
@@ -25,7 +25,7 @@ public import Operator
     /// Does a manual step at the machines, and reports what the person saw and did.
     ///
     /// - Returns: Nil for a step that is done elsewhere, such as fetching a disk. Such a step is left to the caller.
-    public func perform(_ step: ManualAction) async throws -> ManualActionReport? {
+    package func perform(_ step: ManualAction) async throws -> ManualActionReport? {
         switch step {
         case .bringBack: try await bringBack()
         case .powerCycle: try await powerCycle()
@@ -35,12 +35,12 @@ public import Operator
     }
 
     /// Switches a machine on, and waits until it has booted.
-    @Sendable public func switchOn(_ machine: String) async throws {
+    @Sendable package func switchOn(_ machine: String) async throws {
         try await sandbox.machine(machine).powerOn(deadline: Self.bootTimeout)
     }
 
     /// Replaces a machine with a blank one that the operator can log in to.
-    @Sendable public func replace(_ machine: String) async throws {
+    @Sendable package func replace(_ machine: String) async throws {
         let machine = try sandbox.machine(machine)
         try await machine.replace(deadline: Self.bootTimeout)
         try await introduce(machine)

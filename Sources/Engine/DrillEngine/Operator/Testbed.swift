@@ -1,39 +1,39 @@
-public import Boundary
+package import Boundary
 import DrillManifest
-public import Machines
+package import Machines
 
 /// Runs commands inside a sandbox, for the code that builds the lab, checks its health, or injects a fault.
-@_documentation(visibility: internal) public struct Testbed: Sendable {
+package struct Testbed: Sendable {
     /// The result of a command.
-    public struct Output: Sendable {
+    package struct Output: Sendable {
         /// The command's exit status.
-        public let exit: Int
+        package let exit: Int
         /// The command's standard output.
-        public let stdout: String
+        package let stdout: String
         /// The command's standard error.
-        public let stderr: String
+        package let stderr: String
 
         /// The last line of output that is not blank; nil if the command printed nothing.
         ///
         /// If the command failed, the line is taken from standard error, unless that is empty. If an Ansible playbook
         /// failed, the result is a description of the failed task instead.
-        public var lastLine: String? {
+        package var lastLine: String? {
             guard exit != 0 else { return LastWords.of(stdout) }
             return FailedTask.of(stdout) ?? LastWords.of(stderr) ?? LastWords.of(stdout)
         }
     }
 
     /// The sandbox with the lab's machines.
-    public let sandbox: Sandbox
+    package let sandbox: Sandbox
     /// The file system and environment of the operator's side, which takes the place of the user's laptop.
-    public let root: OperatorRoot
+    package let root: OperatorRoot
     /// The folder on the operator's side in which commands start.
-    public let workingFolder: String
+    package let workingFolder: String
     /// The factor by which timeouts are multiplied, because the machines may be that much slower than real ones.
-    public let slowdown: Int
+    package let slowdown: Int
 
     /// Creates a testbed that runs commands in this sandbox.
-    public init(sandbox: Sandbox, root: OperatorRoot, workingFolder: String, slowdown: Int) {
+    package init(sandbox: Sandbox, root: OperatorRoot, workingFolder: String, slowdown: Int) {
         self.sandbox = sandbox
         self.root = root
         self.workingFolder = workingFolder
@@ -51,7 +51,7 @@ public import Machines
     /// A non-zero exit status is returned, and is not thrown as an error.
     ///
     /// - Parameter timeout: The time limit, which is multiplied by ``slowdown``.
-    public func run(
+    package func run(
         _ command: [String], on machine: String? = nil, input: String? = nil, timeout: Duration = .seconds(15)
     ) async throws -> Output {
         guard let machine else { return try await runAsOperator(command, input: input, timeout: timeout) }
@@ -84,7 +84,7 @@ public import Machines
     ///
     /// - Throws: ``NotYet`` with the program's last line of output, which a probe can report as its result.
     @discardableResult
-    public func output(
+    package func output(
         of command: [String], on machine: String? = nil, input: String? = nil,
         timeout: Duration = .seconds(15)
     ) async throws -> String {

@@ -1,19 +1,19 @@
-public import Machines
+package import Machines
 package import Runbooks
 
 /// A drill as a profile declares it: one section of the runbook, and the ways in which the lab is broken for it.
-@_documentation(visibility: internal) public struct DrillDefinition: Sendable {
+package struct DrillDefinition: Sendable {
     /// The drill's name in RECOVERY_MAP.md, which is also the name of its test suite.
-    public let name: String
+    package let name: String
     /// One sentence that describes the fault.
-    public let breaks: String
+    package let breaks: String
     /// One sentence that says when the drill fails.
-    public let fails: String
+    package let fails: String
     /// Its cases; each starts from a freshly restored lab.
-    public let cases: [DrillCase]
+    package let cases: [DrillCase]
 
     /// Describes a drill; see the properties.
-    public init(name: String, breaks: String, fails: String, cases: [DrillCase]) {
+    package init(name: String, breaks: String, fails: String, cases: [DrillCase]) {
         self.name = name
         self.breaks = breaks
         self.fails = fails
@@ -22,19 +22,19 @@ package import Runbooks
 }
 
 /// One way in which a drill breaks the lab.
-public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
+package struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// The name of its drill.
-    public let drill: String
+    package let drill: String
     /// Its name in verdicts and in RECOVERY_MAP.md.
-    public private(set) var name: String
+    package private(set) var name: String
     /// The capabilities that a provider must have to run this case.
-    public let needs: Set<Capability>
+    package let needs: Set<Capability>
     /// A description of the case in a few lines, for `drillctl explain`.
-    public let details: [String]
+    package let details: [String]
     /// Whether the lab recovers from this case's fault by itself, without the runbook's section.
-    public let healsItself: Bool
+    package let healsItself: Bool
     /// Words that identify the runbook step after which the fault strikes again; nil if it strikes only once.
-    public let relapse: String?
+    package let relapse: String?
     /// Whether the case needs machines that enforce limits on memory and on the number of processes.
     package var needsLimits = false
     /// Whether the profile asks for limits on memory and processes when its machines are containers.
@@ -58,7 +58,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     package private(set) var variant: NightVariant?
 
     /// Describes a case; see the properties.
-    public init(
+    package init(
         drill: String, name: String, needs: Set<Capability> = [], details: [String] = [],
         healsItself: Bool = false, relapse: String? = nil
     ) {
@@ -71,7 +71,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     }
 
     /// Its name, which Swift Testing shows for the test case.
-    public var description: String { name }
+    package var description: String { name }
 
     /// This case without its bad-night variant, as the profile declares it.
     package var plain: DrillCase { with(nil) }
@@ -87,7 +87,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// Returns the sorted names of the capabilities that this case needs and that the provider lacks.
     ///
     /// Limits on memory and processes count as one such capability.
-    public func missing(from provider: any Provider) -> [String] {
+    package func missing(from provider: any Provider) -> [String] {
         let lacksLimits = needsLimits && !provider.enforcesLimits(limitsContainers: limitsContainers)
         let limits = lacksLimits ? [ResourceLimits.name] : []
         let capabilities = needs.subtracting(provider.capabilities).map(\.rawValue)

@@ -2,7 +2,7 @@
 ///
 /// The injector never undoes the fault. Only the runbook recovers from it.
 /// ``inject()`` can succeed without any effect, so ``confirm()`` must observe the fault from another place.
-public protocol FaultInjector: Sendable {
+package protocol FaultInjector: Sendable {
     /// The kind of fault in a few words, as verdicts record it.
     var kind: String { get }
     /// The part of the lab that the fault hits.
@@ -36,21 +36,21 @@ public protocol FaultInjector: Sendable {
 
 extension FaultInjector {
     /// By default, no store may lose an acknowledged write.
-    public var allowedLoss: [String: Double] { [:] }
+    package var allowedLoss: [String: Double] { [:] }
     /// By default, no store has to keep working during the fault.
-    public var bystanders: Set<String> { [] }
+    package var bystanders: Set<String> { [] }
     /// By default, no store is redundant.
-    public var survivors: Set<String> { [] }
+    package var survivors: Set<String> { [] }
     /// By default, there is nothing to prepare.
-    public func prepare() async throws {}
+    package func prepare() async throws {}
     /// By default, the injector cannot check whether the fault is gone.
-    public func isGone() async throws -> Bool? { nil }
+    package func isGone() async throws -> Bool? { nil }
 
     /// A copy of this injector whose ``inject()`` does nothing.
     ///
     /// A control uses this copy to test ``confirm()``. Without a fault, ``confirm()`` must throw, and the case must be
     /// unproven.
-    public var switchedOff: any FaultInjector { SwitchedOffFault(fault: self) }
+    package var switchedOff: any FaultInjector { SwitchedOffFault(fault: self) }
 }
 
 private struct SwitchedOffFault: FaultInjector {

@@ -1,7 +1,7 @@
-public import Machines
+package import Machines
 
 /// One health check of a lab, such as whether its nodes are Ready.
-@_documentation(visibility: internal) public protocol Probe: Sendable {
+package protocol Probe: Sendable {
     /// A few words that say what the probe checks, and from where.
     var summary: String { get }
     /// The pause between two checks while the engine waits for the probe to succeed.
@@ -15,11 +15,11 @@ public import Machines
 
 extension Probe {
     /// By default, the pause is short enough not to delay a case, and long enough to leave the CPU to the lab.
-    public var interval: Duration { .milliseconds(300) }
+    package var interval: Duration { .milliseconds(300) }
 }
 
 /// One step that turns blank machines into a lab, such as a playbook.
-@_documentation(visibility: internal) public protocol Provisioner: Sendable {
+package protocol Provisioner: Sendable {
     /// A short description of the step, for progress messages.
     var summary: String { get }
 

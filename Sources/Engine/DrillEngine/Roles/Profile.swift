@@ -1,11 +1,11 @@
-public import Boundary
-public import DrillManifest
-public import Machines
-public import Operator
-public import Runbooks
+package import Boundary
+package import DrillManifest
+package import Machines
+package import Operator
+package import Runbooks
 
 /// One lab as the engine knows it: how it is built, its drills, and the runbook that recovers it.
-@_documentation(visibility: internal) public protocol Profile: Sendable {
+package protocol Profile: Sendable {
     /// Its name in RECOVERY_MAP.md and in verdicts.
     var name: String { get }
     /// Its folder on this host.
@@ -41,15 +41,15 @@ public import Runbooks
 
 extension Profile {
     /// By default, a profile has no fidelity gates.
-    public var gates: [FidelityGate] { [] }
+    package var gates: [FidelityGate] { [] }
 
     /// By default, the files in the profile's folder.
-    public var profileFiles: ProfileFiles { ProfileFiles(folder: folder) }
+    package var profileFiles: ProfileFiles { ProfileFiles(folder: folder) }
 
     /// Returns the drill with this name, in any letter case.
     ///
     /// - Throws: `DrillError` if there is no such drill. The error lists all names, and may suggest a similar one.
-    public func drill(named name: String) throws -> DrillDefinition {
+    package func drill(named name: String) throws -> DrillDefinition {
         try CaseSelection.drill(named: name, of: self)
     }
 }

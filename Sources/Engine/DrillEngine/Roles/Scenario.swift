@@ -1,24 +1,24 @@
-public import Foundation
+package import Foundation
 package import Judges
 
 /// What is special about one case: its fault, the preparation for it, and any extra checks of the recovery.
 ///
 /// The checks of the lab's health and of the ledger are not here, because every case has them.
-public struct Scenario: Sendable {
+package struct Scenario: Sendable {
     /// A check of the lab, which returns an observation for each part that it checked.
-    public typealias Check = @Sendable () async throws -> [String: String]
+    package typealias Check = @Sendable () async throws -> [String: String]
 
     /// A backup that a case takes before the fault, while the clients write.
-    public struct Backup: Sendable {
+    package struct Backup: Sendable {
         /// The stores that only this backup can restore; they may lose the writes that were made after the backup.
-        public var stores: Set<String>
+        package var stores: Set<String>
         /// How often production takes such a backup; nil if that is not known.
-        public var productionInterval: Duration?
+        package var productionInterval: Duration?
         /// Takes the backup.
-        public var take: @Sendable () async throws -> Void
+        package var take: @Sendable () async throws -> Void
 
         /// Describes a backup; see the properties.
-        public init(
+        package init(
             stores: Set<String>, productionInterval: Duration?,
             take: @escaping @Sendable () async throws -> Void
         ) {
@@ -29,44 +29,44 @@ public struct Scenario: Sendable {
     }
 
     /// The message that a section must print about lost writes; a section that hides a loss fails.
-    public struct LossNotice: Sendable {
+    package struct LossNotice: Sendable {
         /// The words that one of the section's steps must print.
-        public var words: String
+        package var words: String
         /// Whether the case may lose more writes than RECOVERY_MAP.md allows.
         ///
         /// For example, the case may assume that the backup was already broken and nobody had noticed.
-        public var mayExceedBudget = false
+        package var mayExceedBudget = false
         /// Reads from the output of the section's steps the time of the last write that was not lost.
         ///
         /// This property is nil if the section does not have to print that time.
-        public var lastSurvivor: (@Sendable ([String]) -> Date?)?
+        package var lastSurvivor: (@Sendable ([String]) -> Date?)?
 
         /// Creates a notice that only requires the section to print these words.
-        public init(words: String) { self.words = words }
+        package init(words: String) { self.words = words }
     }
 
     /// The fault to inject.
-    public var fault: any FaultInjector
+    package var fault: any FaultInjector
     /// Brings the lab into the state in which the case begins, before the clients start.
-    public var arrange: (@Sendable () async throws -> Void)?
+    package var arrange: (@Sendable () async throws -> Void)?
     /// Checks that the lab is in the state in which the case begins; it runs after the clients have started to write.
-    public var steady: Check
+    package var steady: Check
     /// How long the clients write before the fault.
     ///
     /// For example, a case can lose 30 s of writes only if the clients have written for 30 s.
-    public var history = Duration.zero
+    package var history = Duration.zero
     /// The backup to take before the fault.
-    public var backup: Backup?
+    package var backup: Backup?
     /// A second fault that strikes in the middle of the section; the section then starts over.
     ///
     /// The fault strikes after the step whose text contains `after`, such as "Unseal each sealed node".
-    public var relapse: (after: String, fault: any FaultInjector)?
+    package var relapse: (after: String, fault: any FaultInjector)?
     /// The message that the section must print about lost writes.
-    public var lossNotice: LossNotice?
+    package var lossNotice: LossNotice?
     /// Waits for this case's own conditions after the recovery, in addition to the lab's health.
-    public var expect: Check?
+    package var expect: Check?
     /// Whether the lab recovers by itself, so that the section only has to verify the recovery.
-    public var healsItself = false
+    package var healsItself = false
     /// Finds the production backups that the section restores, and makes them visible to its steps.
     package var realBackups: (@Sendable () async throws -> RealBackups)?
     /// The profile's definition of this case; only labs that support surveys set it.
@@ -75,7 +75,7 @@ public struct Scenario: Sendable {
     package var rules: RecoveryRules?
 
     /// Creates a scenario from a fault and from `steady`, which checks the lab beforehand.
-    public init(fault: any FaultInjector, steady: @escaping Check) {
+    package init(fault: any FaultInjector, steady: @escaping Check) {
         self.fault = fault
         self.steady = steady
     }

@@ -1,17 +1,17 @@
-public import Ledger
+package import Ledger
 
 /// The databases and folders to which the ledger's clients write.
 ///
 /// All paths here are paths inside the sandbox.
-@_documentation(visibility: internal) public struct Stores: Sendable {
+package struct Stores: Sendable {
     /// The stores, each with its client.
-    public var clients: [StoreClientPlan]
+    package var clients: [StoreClientPlan]
     /// The path of the CA certificate that the clients trust in all TLS connections to the stores.
-    public var authority: String
+    package var authority: String
     /// The environment variables for those clients that write by running a command.
-    public var environment: [String: String] = [:]
+    package var environment: [String: String] = [:]
     /// How long a store may take to acknowledge a write after it has recovered.
-    public var timeout: Duration
+    package var timeout: Duration
     /// The stores of the built-in profile `lab`, which describes them here and not in ``clients``.
     package var builtIn: (stores: [StorePlan], credentials: String) = ([], "")
     /// The stores whose clients write only rarely, such as a Git repository.
@@ -21,12 +21,12 @@ public import Ledger
     package var slow: Set<String> = []
 
     /// Describes the stores; see the properties.
-    public init(clients: [StoreClientPlan], authority: String, timeout: Duration) {
+    package init(clients: [StoreClientPlan], authority: String, timeout: Duration) {
         self.clients = clients
         self.authority = authority
         self.timeout = timeout
     }
 
     /// The names of all stores.
-    public var names: [String] { builtIn.stores.map(\.store.rawValue) + clients.map(\.name) }
+    package var names: [String] { builtIn.stores.map(\.store.rawValue) + clients.map(\.name) }
 }

@@ -1,14 +1,14 @@
 package import Basics
-public import Boundary
+package import Boundary
 import DrillManifest
-public import Evidence
-public import Machines
-public import Operator
+package import Evidence
+package import Machines
+package import Operator
 
 /// The interface through which a drill uses a restored lab.
 ///
 /// No method here recovers the lab: only the runbook does.
-public protocol SystemUnderTest: Sendable {
+package protocol SystemUnderTest: Sendable {
     /// The sandbox in which the lab runs.
     var sandbox: Sandbox { get }
     /// The stores that clients write to throughout a case.
@@ -42,7 +42,7 @@ extension SystemUnderTest {
     /// By default, performs only the manual steps at the lab's own machines, such as switching one on.
     ///
     /// A lab with an off-site backup machine must implement this method itself.
-    public func perform(_ step: ManualAction) async throws -> ManualActionReport {
+    package func perform(_ step: ManualAction) async throws -> ManualActionReport {
         guard let report = try await manualSteps.perform(step) else {
             throw DrillError("`\(step.rawValue)` needs an off-site box, which this profile does not have")
         }
@@ -53,15 +53,15 @@ extension SystemUnderTest {
 /// A record of the state that a recovery must not change, such as the settings of a database.
 ///
 /// One record serves all cases of a run, because all their sandboxes come from the same checkpoint.
-@_documentation(visibility: internal) public protocol Baseline: Sendable {
+package protocol Baseline: Sendable {
     /// Describes how a sandbox now differs from the baseline; nil if it does not.
     func change(in sandbox: Sandbox) async throws -> String?
 }
 
 /// Everything that kept a lab from being healthy.
-@_documentation(visibility: internal) public struct Unhealthy: Error, Explained, CustomStringConvertible {
+package struct Unhealthy: Error, Explained, CustomStringConvertible {
     /// All failed checks, in one line.
-    public let description: String
+    package let description: String
     /// The names of the failed checks, such as the probes of `profile.yml`.
     package let names: [String]
     package let explanation: Explanation
@@ -69,7 +69,7 @@ extension SystemUnderTest {
     package var isCertain = false
 
     /// Creates the error from one line for each failed check; the text before a line's first colon is the check's name.
-    public init(_ parts: [String]) {
+    package init(_ parts: [String]) {
         explanation = Explanation(parts)
         description = explanation.sentence
         names = parts.map { part in

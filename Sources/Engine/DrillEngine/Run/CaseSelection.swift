@@ -1,16 +1,16 @@
 import DrillManifest
-public import Evidence
+package import Evidence
 import Foundation
-public import Machines
+package import Machines
 import Runbooks
 import StrictYAML
 
 /// Selects drills and cases of a profile by their names.
 ///
 /// A name that matches nothing is an error. It is never skipped.
-@_documentation(visibility: internal) public enum CaseSelection {
+package enum CaseSelection {
     /// Splits a text such as `one; another` into names; the variable CASES and RECOVERY_MAP.md use this form.
-    public static func names(in text: String) -> [String] {
+    package static func names(in text: String) -> [String] {
         text.split(separator: ";").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
     }
 
@@ -20,7 +20,7 @@ import StrictYAML
     /// case of that name. If there is no such case, it matches every case whose name contains the text.
     ///
     /// - Throws: `DrillError` for a drill or a text that matches nothing.
-    public static func cases(
+    package static func cases(
         of profile: any Profile, drills names: [String], matching texts: [String]
     ) throws -> [DrillCase] {
         let wantedNames = Set(try names.map { name in try profile.drill(named: name).name })
@@ -65,7 +65,7 @@ import StrictYAML
     ///   - names: The names of drills and of fidelity gates, in any letter case.
     ///   - texts: The names of cases, or parts of such names.
     /// - Throws: `DrillError` for a name or a text that matches nothing.
-    public static func casesAndGates(
+    package static func casesAndGates(
         of profile: any Profile, named names: [String], matching texts: [String]
     ) throws -> (cases: [DrillCase], gates: [FidelityGate]) {
         let selectsEverything = names.isEmpty && texts.isEmpty
@@ -87,7 +87,7 @@ import StrictYAML
     /// For an empty `text`, the result names all drills and all fidelity gates.
     ///
     /// - Throws: `DrillError` for a case that no drill has.
-    public static func drills(of profile: any Profile, having text: String) throws -> [String] {
+    package static func drills(of profile: any Profile, having text: String) throws -> [String] {
         let chosen = try Selection(cases: names(in: text)).choose(from: profile)
         return chosen.names
     }
@@ -110,7 +110,7 @@ extension DrillEnvironment {
     /// Returns the evidence entry for a case that must be skipped; nil if the case can run.
     ///
     /// A case is skipped if the provider lacks a capability for it, or if it is a bad-night variant that cannot run.
-    public func skipping(_ one: DrillCase) -> SkippedCase? {
+    package func skipping(_ one: DrillCase) -> SkippedCase? {
         if let variant = one.variant, let obstacle = variant.obstacle {
             var skipped = SkippedCase(drill: one.drill, case: one.name, missingCapabilities: [], command: "")
             skipped.badNight = Verdict.BadNight(variant)
@@ -139,5 +139,5 @@ extension Provider {
     /// The factor by which the timeouts of a manifest are multiplied.
     ///
     /// VMs get more time, because an emulated VM takes minutes to boot.
-    public var slowdown: Int { capabilities.contains(.ownKernel) ? 10 : 1 }
+    package var slowdown: Int { capabilities.contains(.ownKernel) ? 10 : 1 }
 }

@@ -1,20 +1,20 @@
 import Boundary
 import DrillManifest
-public import Evidence
+package import Evidence
 package import Foundation
-public import Machines
+package import Machines
 import Synchronization
 
 /// The state that all cases of one run share.
 ///
 /// It has the evidence folder, the result of the isolation check, and the lab's software versions.
-@_documentation(visibility: internal) public actor CurrentRun {
+package actor CurrentRun {
     private static let verdicts = CurrentRun(.verdicts)
     private static let controls = CurrentRun(.controls)
     private static let byHand = CurrentRun(.byHand)
 
     /// Returns this process's run for one kind of evidence: verdicts, controls or recoveries by hand.
-    public static func on(_ shelf: EvidenceShelf) -> CurrentRun {
+    package static func on(_ shelf: EvidenceShelf) -> CurrentRun {
         switch shelf {
         case .verdicts: verdicts
         case .controls: controls
@@ -34,7 +34,7 @@ import Synchronization
     /// Creates a separate run, in addition to those that ``on(_:)`` returns.
     ///
     /// If `store` is nil, the evidence goes to the usual folder for `shelf`.
-    public init(_ shelf: EvidenceShelf, in store: EvidenceStore? = nil) {
+    package init(_ shelf: EvidenceShelf, in store: EvidenceStore? = nil) {
         self.shelf = shelf
         self.store = store
     }
@@ -42,7 +42,7 @@ import Synchronization
     /// Returns the run's evidence; the first call creates its folder.
     ///
     /// After this call, ``folders`` tells where the evidence and the checkpoint's secrets are.
-    public func evidence(of fixture: DrillFixture) async throws -> EvidenceRun {
+    package func evidence(of fixture: DrillFixture) async throws -> EvidenceRun {
         let run = try await openedEvidence.value { [shelf, store, digests] in
             let labDigests = try await digests.value(fixture.digests)
             return try await fixture.openRun(on: shelf, in: store, digests: labDigests)
@@ -71,7 +71,7 @@ import Synchronization
     ///
     /// - Throws: The error of `body`, or the error that prevented the lab from starting. Without a lab, the case is
     ///   recorded as unproven, unless the run was interrupted.
-    public nonisolated(nonsending) func withLab<Value>(
+    package nonisolated(nonsending) func withLab<Value>(
         for plan: DrillPlan, of fixture: DrillFixture, _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
         try await withLab(labelled: plan.label, of: fixture, body)
@@ -111,7 +111,7 @@ import Synchronization
     ///
     /// The software versions and the lab's ``Baseline`` are read only once in a run, because all sandboxes of a run
     /// come from the same checkpoint.
-    public func draft(of fixture: DrillFixture, proving sandbox: Sandbox) async throws -> VerdictDraft {
+    package func draft(of fixture: DrillFixture, proving sandbox: Sandbox) async throws -> VerdictDraft {
         let run = try await evidence(of: fixture)
         let profile = fixture.environment.profile
         let system = try profile.system(in: sandbox)

@@ -1,22 +1,22 @@
-public import DrillManifest
-public import Evidence
-public import Machines
+package import DrillManifest
+package import Evidence
+package import Machines
 import Runbooks
 
 /// Everything that a drill needs from this host: the project, one profile, its provider and the caches.
-@_documentation(visibility: internal) public struct DrillEnvironment: Sendable {
+package struct DrillEnvironment: Sendable {
     /// The project that the drills run from.
-    public let checkout: Checkout
+    package let checkout: Checkout
     /// The profile that describes the lab.
-    public let profile: any Profile
+    package let profile: any Profile
     /// The provider that creates the lab's machines.
-    public let provider: any Provider
+    package let provider: any Provider
     /// The cache of machine images, provisioned disks and checkpoints.
-    public let cache: Cache
+    package let cache: Cache
     /// The folders that contain the files of running sandboxes.
-    public let runs: RunFolders
+    package let runs: RunFolders
     /// Reports a line of progress.
-    public let say: @Sendable (String) -> Void
+    package let say: @Sendable (String) -> Void
     package var settings = Settings.current
     /// The values of the option `--may-differ`, which name what a change is allowed to alter.
     package var mayDiffer: [String] = []
@@ -30,7 +30,7 @@ import Runbooks
     package var checkHost: @Sendable () throws -> Void = {}
 
     /// Opens the caches of this user; nothing is built or started yet.
-    public init(
+    package init(
         checkout: Checkout, profile: any Profile, provider: any Provider,
         say: @escaping @Sendable (String) -> Void
     ) throws {
@@ -43,7 +43,7 @@ import Runbooks
     }
 
     /// Reports a line of progress on standard error, or in the file that DRILL_PROGRESS names.
-    @Sendable public static func announce(_ line: String) { Reporter.shared.say(line) }
+    @Sendable package static func announce(_ line: String) { Reporter.shared.say(line) }
 
     /// The time that each step of building this lab took last time.
     package var timings: Timings {
@@ -51,12 +51,12 @@ import Runbooks
     }
 
     /// The store for verdicts: `evidence/` in the project, or the folder that DRILL_EVIDENCE names.
-    public var evidence: EvidenceStore {
+    package var evidence: EvidenceStore {
         .standard(in: checkout.stateFolder, environment: settings.variables)
     }
 
     /// Returns the builder that builds and restores the profile's checkpoint.
-    public func builder() async throws -> CheckpointBuilder {
+    package func builder() async throws -> CheckpointBuilder {
         try await builder(reportingTo: BringUp(timings: timings, say: say))
     }
 
@@ -68,7 +68,7 @@ import Runbooks
     }
 
     /// Cleans up after runs that have crashed, and then finds the profile's checkpoint in the cache or builds it.
-    public func prepare() async throws -> DrillFixture {
+    package func prepare() async throws -> DrillFixture {
         try await Reporter.shared.preparing("preparing the lab") { try await findOrBuild() }
     }
 
@@ -110,7 +110,7 @@ import Runbooks
     /// Makes the plan of one case from the runbook, the map and the manual steps.
     ///
     /// - Throws: An error with a file and a line if one of these sources lacks something that the case needs.
-    public func plan(drill: String, case name: String) throws -> DrillPlan {
+    package func plan(drill: String, case name: String) throws -> DrillPlan {
         let row = try RecoveryMap(contentsOf: checkout.recoveryMap).row(profile: profile.name, drill: drill)
         var plan = try profile.plan(for: row, case: name, on: provider)
         plan.say = say

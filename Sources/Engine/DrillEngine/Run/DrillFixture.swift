@@ -1,12 +1,12 @@
 import DrillManifest
-public import Evidence
+package import Evidence
 import Foundation
-public import Machines
+package import Machines
 
 /// A profile whose checkpoint is ready, so that its cases can run, each in a sandbox of its own.
-@_documentation(visibility: internal) public struct DrillFixture: Sendable {
+package struct DrillFixture: Sendable {
     /// The outcome of a request to run a case.
-    public enum Outcome: Sendable {
+    package enum Outcome: Sendable {
         /// The case ran, and has this verdict and evidence.
         case ran(Verdict, EvidenceCase)
         /// The case was skipped, for example because the provider lacks a capability that it needs.
@@ -14,11 +14,11 @@ public import Machines
     }
 
     /// The project, profile and host.
-    public let environment: DrillEnvironment
+    package let environment: DrillEnvironment
     /// The builder that restores the checkpoint.
-    public let builder: CheckpointBuilder
+    package let builder: CheckpointBuilder
     /// The healthy lab that every case begins with.
-    public let checkpoint: Checkpoint
+    package let checkpoint: Checkpoint
 
     /// The project's commit when the profile's files were read; nil if that is not known.
     package var preparedAt: Commit?
@@ -47,7 +47,7 @@ public import Machines
     ///   - adjust: Changes the plan before the case runs. For example, a control uses it to empty the section.
     ///   - body: Runs the phases of the case, such as injecting the fault and following the section.
     /// - Throws: An error if the case's plan cannot be made, or if its lab cannot be started.
-    public func run(
+    package func run(
         _ one: DrillCase, in run: CurrentRun = .on(.verdicts), adjust: (inout DrillPlan) -> Void = { _ in },
         body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
     ) async throws -> Outcome {
@@ -67,7 +67,7 @@ public import Machines
     }
 
     /// Returns a redactor that removes the checkpoint's secrets from a text.
-    public func redactor() throws -> Redactor {
+    package func redactor() throws -> Redactor {
         try Redactor(environment.profile.secrets(in: checkpoint.safe))
     }
 

@@ -2,7 +2,7 @@ package import DrillManifest
 package import Evidence
 
 /// The facts for a verdict that are known before the case begins, such as the commit.
-@_documentation(visibility: internal) public struct VerdictDraft: Sendable {
+package struct VerdictDraft: Sendable {
     /// The verdict, which does not name its drill and case yet.
     package var verdict = Verdict(drill: "", case: "")
     /// The reason why no fault may be injected, which makes the case unproven; nil if the case may run.

@@ -1,21 +1,21 @@
-public import Foundation
+package import Foundation
 
 /// The state of a trail at one moment: the number of its entries, and the hash of the last one.
 ///
 /// Each entry holds the hash of the one before, so this hash covers them all. If the head is kept where nobody who can
 /// write to the trail can change it, it reveals every later change to these entries.
-@_documentation(visibility: internal) public struct ChainHead: Codable, Sendable, Equatable {
+package struct ChainHead: Codable, Sendable, Equatable {
     /// The DSSE payload type of a head, which the signature covers too.
     static let payloadType = "application/vnd.recovery-drills.head+json"
 
     /// The trail's name.
-    public let trail: String
+    package let trail: String
     /// How many entries it had.
-    public let count: Int
+    package let count: Int
     /// SHA-256 of the last one's line.
-    public let hash: String
+    package let hash: String
     /// Its signatures; empty if it is unsigned.
-    public let signatures: [Signature]
+    package let signatures: [Signature]
 
     private enum CodingKeys: String, CodingKey { case trail, count, hash, signatures }
 
@@ -23,7 +23,7 @@ public import Foundation
     ///
     /// - Throws: ``EvidenceError`` with code `brokenChain` if order, hashes or signatures of the trail are wrong,
     ///   because a head must not cover up such errors.
-    public init(of root: URL, signedBy key: SigningKey? = nil) throws {
+    package init(of root: URL, signedBy key: SigningKey? = nil) throws {
         let reading = try ChainReading(contentsOf: root.appending(path: ChainLog.name))
         if let problem = reading.problems.first {
             throw EvidenceError(
@@ -51,7 +51,7 @@ public import Foundation
     /// Reads a head that `drillctl head` printed.
     ///
     /// - Throws: ``EvidenceError`` with code `unreadable`, also if the signature does not match the head.
-    public init(contentsOf file: URL) throws {
+    package init(contentsOf file: URL) throws {
         guard let data = try? Data(contentsOf: file) else {
             throw EvidenceError(
                 .unreadable,
@@ -71,12 +71,12 @@ public import Foundation
     }
 
     /// The key that signed it; nil if it has no signature, or an invalid one.
-    public var signer: PublicKey? {
+    package var signer: PublicKey? {
         signatures.count == 1 ? signatures[0].signer(of: payload, type: Self.payloadType) : nil
     }
 
     /// The head as one line of canonical JSON.
-    public func json() throws -> String {
+    package func json() throws -> String {
         String(decoding: try EvidenceJSON.line.encode(self), as: UTF8.self)
     }
 

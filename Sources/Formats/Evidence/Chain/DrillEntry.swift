@@ -1,5 +1,5 @@
 /// The statement's extension field `recoveryDrill`: the case's place in the trail, and what in-toto has no field for.
-@_documentation(visibility: internal) public struct DrillEntry: Codable, Sendable, Equatable {
+package struct DrillEntry: Codable, Sendable, Equatable {
     /// The schema that this code writes, and the only one that it reads.
     static let currentSchema = "drill-entry/1"
 
@@ -8,15 +8,15 @@
     /// The entry's place in the chain.
     var link: ChainLink
     /// The case's folder, below the evidence folder.
-    public var folder: String
+    package var folder: String
     /// What the case was: a drill of the runbook, a control, or a recovery by hand; null when that is not known.
-    @ExplicitNull public var shelf: EvidenceShelf?
+    @ExplicitNull package var shelf: EvidenceShelf?
     /// The lab's profile.
-    public var profile: String
+    package var profile: String
     /// The drill's suite.
-    public var drill: String
+    package var drill: String
     /// The case within it.
-    public var `case`: String
+    package var `case`: String
     /// The title of the runbook's section; null until it is known.
     @ExplicitNull var section: String?
     /// The verdict, which can also be `unproven`; test-result has no such value.
@@ -24,7 +24,7 @@
     /// The reason for the verdict.
     var reason: String
     /// Whether the checkout differed from its commit.
-    public var dirty: Bool
+    package var dirty: Bool
     /// When the case began.
     var started: Timestamp
     /// When it ended; null in the first entry of a case.

@@ -7,7 +7,7 @@ extension EvidenceStore {
     /// unproven here, as it is for ``EvidenceTrail``, whatever its `verdict.json` says.
     ///
     /// - Throws: ``EvidenceError`` if a run or the chain cannot be read.
-    public func endedCases(of runs: [String]) throws -> [VerdictList.Case] {
+    package func endedCases(of runs: [String]) throws -> [VerdictList.Case] {
         let open = try foldersWithoutEnd()
         return try runs.flatMap { try verdicts(run: $0).cases }.map { one in
             guard open.contains(CaseFiles(folder: one.folder, root: root).path) else { return one }

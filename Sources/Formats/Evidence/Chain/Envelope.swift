@@ -1,12 +1,12 @@
-public import Foundation
+package import Foundation
 
 /// One signature, with the public key that verifies it.
-@_documentation(visibility: internal) public struct Signature: Codable, Sendable, Equatable {
+package struct Signature: Codable, Sendable, Equatable {
     /// The public key as 64 hexadecimal digits, so that a signature can be verified before deciding which keys to
     /// trust.
-    public var keyid: String
+    package var keyid: String
     /// The Ed25519 signature; base64 in JSON.
-    public var sig: Data
+    package var sig: Data
 
     /// The key that signed this payload; nil if the signature does not match the named key.
     func signer(of payload: Data, type: String) -> PublicKey? {

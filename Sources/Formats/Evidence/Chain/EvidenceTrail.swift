@@ -1,30 +1,30 @@
-public import Foundation
+package import Foundation
 
 /// A whole evidence folder, checked offline: every case that its chain names, and everything that is wrong.
 ///
 /// The check covers the order, hashes and signatures of the chain, and the digests of the files beside it. It also
 /// judges each case again from its journals, and compares the result with the verdict. ``limits`` says what the check
 /// cannot exclude.
-@_documentation(visibility: internal) public struct EvidenceTrail: Sendable {
+package struct EvidenceTrail: Sendable {
     /// The cases, in the order in which they began.
-    public let cases: [TrailCase]
+    package let cases: [TrailCase]
     /// Lines of the chain.
-    public let entries: Int
+    package let entries: Int
     /// The trail's present head, unsigned; nil if the chain is empty or its last line is not a valid entry.
-    public let head: ChainHead?
+    package let head: ChainHead?
     /// Everything that is wrong, in the chain's order; empty for a trail that verifies.
-    public let problems: [TrailProblem]
+    package let problems: [TrailProblem]
     /// What is not wrong but worth knowing: a torn end, a case that was cut off, folders that no entry names.
-    public let notes: [String]
+    package let notes: [String]
     /// How many entries each key signed; unsigned entries are not counted.
-    public let signers: [PublicKey: Int]
+    package let signers: [PublicKey: Int]
     /// The head that the trail was compared with; nil if none was given.
-    public let trustedHead: ChainHead?
+    package let trustedHead: ChainHead?
     /// The keys that are trusted; empty if none was named.
-    public let trustedKeys: Set<PublicKey>
+    package let trustedKeys: Set<PublicKey>
 
     /// Whether nothing is wrong.
-    public var isSound: Bool { problems.isEmpty }
+    package var isSound: Bool { problems.isEmpty }
 
     /// Reads and checks an evidence folder.
     ///
@@ -35,7 +35,7 @@ public import Foundation
     ///     ``TrailCase/isTrusted``.
     ///   - progress: called with the number of cases checked so far and the number of all cases.
     /// - Throws: ``EvidenceError`` if there is no chain, if it cannot be read, or if it is empty and no head is given.
-    public init(
+    package init(
         verifying root: URL, against head: ChainHead? = nil, trusting keys: Set<PublicKey> = [],
         progress: (Int, Int) -> Void = { _, _ in }
     ) throws {
@@ -103,7 +103,7 @@ public import Foundation
     }
 
     /// What this check cannot rule out, in words; a kept head and trusted keys make the list shorter.
-    public var limits: [String] {
+    package var limits: [String] {
         let hasKeys = !trustedKeys.isEmpty
         let byWhom = hasKeys ? "by a holder of a trusted key" : "by anybody who can write to the folder"
         guard let trustedHead else {

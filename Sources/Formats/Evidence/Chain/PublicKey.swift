@@ -1,9 +1,9 @@
 import Foundation
 
 /// An Ed25519 public key, which verifies what its private key has signed.
-@_documentation(visibility: internal) public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
+package struct PublicKey: Sendable, Hashable, CustomStringConvertible {
     /// The key as 64 lower-case hexadecimal digits, which signatures carry as their `keyid`.
-    public let id: String
+    package let id: String
 
     private let key: Data
 
@@ -13,7 +13,7 @@ import Foundation
     }
 
     /// The key that 64 hexadecimal digits stand for; nil for any other text.
-    public init?(id: String) {
+    package init?(id: String) {
         let digits = id.compactMap(\.hexDigitValue).map(UInt8.init)
         guard digits.count == 64 else { return nil }
         self.init(Data((0..<32).map { digits[2 * $0] << 4 | digits[2 * $0 + 1] }))
@@ -23,7 +23,7 @@ import Foundation
     /// Reads a key from 64 hexadecimal digits, or from the PEM file at this path (RFC 8410).
     ///
     /// - Throws: ``EvidenceError`` with code `badKey`, which names the file and what it should contain.
-    public init(_ digitsOrPath: String) throws {
+    package init(_ digitsOrPath: String) throws {
         if let key = PublicKey(id: digitsOrPath) {
             self = key
             return
@@ -44,16 +44,16 @@ import Foundation
     }
 
     /// Reads a key from the text of a PEM file; nil for any other text.
-    public init?(pem: String) {
+    package init?(pem: String) {
         guard let bytes = KeyFile.publicKey.bytes(in: pem) else { return nil }
         self.init(bytes)
     }
 
     /// The key as a PEM file that OpenSSL reads.
-    public var pem: String { KeyFile.publicKey.text(of: key) }
+    package var pem: String { KeyFile.publicKey.text(of: key) }
 
     /// The key's 64 digits.
-    public var description: String { id }
+    package var description: String { id }
 
     /// Whether the holder of this key signed these bytes.
     func verifies(_ signature: Data, of bytes: Data) -> Bool {
@@ -61,8 +61,8 @@ import Foundation
     }
 
     /// Keys are equal if their digits are.
-    public static func == (left: PublicKey, right: PublicKey) -> Bool { left.id == right.id }
+    package static func == (left: PublicKey, right: PublicKey) -> Bool { left.id == right.id }
 
     /// Hashes the digits.
-    public func hash(into hasher: inout Hasher) { hasher.combine(id) }
+    package func hash(into hasher: inout Hasher) { hasher.combine(id) }
 }

@@ -1,12 +1,12 @@
-public import Foundation
+package import Foundation
 
 /// The Ed25519 private key that signs evidence: a file that only its owner can read.
-@_documentation(visibility: internal) public struct SigningKey: Sendable {
+package struct SigningKey: Sendable {
     /// The environment variable that names the file.
-    public static let variable = "DRILL_KEY"
+    package static let variable = "DRILL_KEY"
 
     /// The public key that verifies its signatures.
-    public let publicKey: PublicKey
+    package let publicKey: PublicKey
     private let key: Data
 
     /// By default a new key, from the system's source of randomness.
@@ -20,7 +20,7 @@ public import Foundation
     ///
     /// - Throws: ``EvidenceError`` with code `badKey` if the file cannot be read, has another form, or gives any access
     ///   to others than its owner.
-    public init(contentsOf path: String) throws {
+    package init(contentsOf path: String) throws {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else {
             throw EvidenceError(
@@ -47,7 +47,7 @@ public import Foundation
     }
 
     /// The key in the file that `DRILL_KEY` names; nil if the variable is not set, and evidence is then left unsigned.
-    public static func named(
+    package static func named(
         in environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> SigningKey? {
         let path = environment[variable] ?? ""
@@ -58,7 +58,7 @@ public import Foundation
     /// appended.
     ///
     /// Existing files are never overwritten. Missing folders are created, accessible to their owner only.
-    public static func create(at path: String) throws -> PublicKey {
+    package static func create(at path: String) throws -> PublicKey {
         let file = URL(filePath: path)
         let publicFile = URL(filePath: path + ".pub")
         try FileManager.default.createDirectory(

@@ -3,7 +3,7 @@
 /// Source: https://github.com/in-toto/attestation/blob/main/spec/predicates/test-result.md. That predicate has no
 /// "unproven": an unproven case is `FAILED` here, since only a passed case counts, and `recoveryDrill.verdict` tells
 /// the two apart. `WARNED` is never used.
-@_documentation(visibility: internal) public struct Statement: Codable, Sendable, Equatable {
+package struct Statement: Codable, Sendable, Equatable {
     /// The statement's type; no other is accepted.
     static let type = "https://in-toto.io/Statement/v1"
     /// The predicate's type; no other is accepted.
@@ -29,7 +29,7 @@
     }
 
     /// The things that a case was run with; the raw value is the subject's name in a statement.
-    public enum Subject: String, Sendable, CaseIterable {
+    package enum Subject: String, Sendable, CaseIterable {
         /// The runbook's section, its exact text.
         case section
         /// The columns of the row in RECOVERY_MAP.md that people edit.
@@ -49,7 +49,7 @@
     }
 
     /// The digest of a subject; nil when it was not known.
-    public func digest(of wanted: Subject) -> String? {
+    package func digest(of wanted: Subject) -> String? {
         subject.first { $0.name == wanted.rawValue }?.digest.values.first
     }
 

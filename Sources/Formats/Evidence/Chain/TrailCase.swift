@@ -1,22 +1,22 @@
 /// One case, as its trail records it.
-@_documentation(visibility: internal) public struct TrailCase: Sendable {
+package struct TrailCase: Sendable {
     /// The statement of the case's end entry, or of its start entry if the case was cut off.
-    public let statement: Statement
+    package let statement: Statement
     /// The verdict.
     ///
     /// It is unproven if the case was cut off or anything is wrong with its evidence, whatever its files say.
-    public let verdict: Verdict
+    package let verdict: Verdict
     /// The record of its run; nil if anything is wrong with the case, or if it was cut off and the record is gone.
-    public let run: RunRecord?
+    package let run: RunRecord?
     /// The key that signed the statement; nil if it is unsigned.
-    public let signer: PublicKey?
+    package let signer: PublicKey?
     /// Whether one of the trusted keys signed the statement.
-    public let isTrusted: Bool
+    package let isTrusted: Bool
     /// What is wrong with it; also among the trail's problems.
-    public let problems: [TrailProblem]
+    package let problems: [TrailProblem]
 
     /// What the statement says beyond in-toto's own fields.
-    public var entry: DrillEntry { statement.predicate.recoveryDrill }
+    package var entry: DrillEntry { statement.predicate.recoveryDrill }
     /// Whether it began and never ended.
-    public var isCutOff: Bool { entry.link.begun == nil }
+    package var isCutOff: Bool { entry.link.begun == nil }
 }

@@ -1,11 +1,11 @@
 /// An error in a trail, in words: something was changed, removed or damaged.
-@_documentation(visibility: internal) public struct TrailProblem: Error, Equatable, CustomStringConvertible {
+package struct TrailProblem: Error, Equatable, CustomStringConvertible {
     /// The line of `chain.jsonl`, counted from 1; nil when it is about the trail as a whole.
-    public var line: Int?
+    package var line: Int?
     /// The case's folder below the evidence folder; nil when it is not about one case.
-    public var folder: String?
+    package var folder: String?
     /// What is wrong.
-    public var words: String
+    package var words: String
 
     init(line: Int? = nil, folder: String? = nil, _ words: String) {
         self.line = line
@@ -14,7 +14,7 @@
     }
 
     /// The problem in one line, beginning with its place.
-    public var description: String {
+    package var description: String {
         let places = [line.map { "\(ChainLog.name):\($0)" }, folder].compactMap(\.self)
         return (places + [words]).joined(separator: ": ")
     }

@@ -1,4 +1,4 @@
-public import Foundation
+package import Foundation
 import Ledger
 import Synchronization
 
@@ -8,9 +8,9 @@ import Synchronization
 /// decide the verdict (inject, confirmed, whole, ledger, verdict) are also flushed with `fdatasync`, to survive a power
 /// cut of the host. The others are not, because a flush takes milliseconds and many lines are written each second.
 /// Every string passes through the redactor; a journal cannot be written without one. It is safe for concurrent use.
-@_documentation(visibility: internal) public final class Journal: Sendable {
+package final class Journal: Sendable {
     /// The file.
-    public let url: URL
+    package let url: URL
 
     private let descriptor: Int32
     private let secrets: Mutex<Redactor>
@@ -23,7 +23,7 @@ import Synchronization
     }
 
     /// Creates a new journal; an existing file is an error, because the lines of two writers would mix.
-    public convenience init(creating url: URL, redactor: Redactor) throws {
+    package convenience init(creating url: URL, redactor: Redactor) throws {
         let descriptor = open(url.path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0o644)
         guard descriptor >= 0 else { throw EvidenceError.system("begin the journal", url.path, errno: errno) }
         self.init(descriptor: descriptor, url: url, redactor: redactor)
@@ -51,13 +51,13 @@ import Synchronization
     }
 
     /// The time since the journal began, from which each event's `at` is taken.
-    public var elapsed: Duration { ContinuousClock.now - clockStart }
+    package var elapsed: Duration { ContinuousClock.now - clockStart }
 
     /// Writes one line and returns the event with its number and times, as recorded but not redacted.
     ///
     /// If the line cannot be written whole, what was written of it is removed again, and an error is thrown.
     @discardableResult
-    public func record(_ entry: JournalEntry) throws -> JournalEvent {
+    package func record(_ entry: JournalEntry) throws -> JournalEvent {
         let payload = redactor.redact(try EvidenceJSON.tree(entry.payload))
         guard case .object(var fields) = payload else { preconditionFailure("payloads are JSON objects") }
         let event = try state.withLock { state in

@@ -1,5 +1,5 @@
 /// What can happen in a drill, one case for each kind of line in the journal.
-@_documentation(visibility: internal) public enum JournalEntry: Sendable, Equatable {
+package enum JournalEntry: Sendable, Equatable {
     /// The lab was seen healthy before anything was done to it.
     case steady(Observed)
     /// A fault was injected.
@@ -26,7 +26,7 @@
     case verdict(Judged)
 
     /// The value of a line's `kind` field, which says what happened.
-    public enum Kind: String, Codable, Sendable, CaseIterable {
+    package enum Kind: String, Codable, Sendable, CaseIterable {
         case steady
         case inject
         case confirmed
@@ -42,7 +42,7 @@
     }
 
     /// What kind of entry this is.
-    public var kind: Kind {
+    package var kind: Kind {
         switch self {
         case .steady: .steady
         case .inject: .inject

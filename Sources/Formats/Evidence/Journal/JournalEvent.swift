@@ -1,13 +1,13 @@
 /// One line of a journal.
-@_documentation(visibility: internal) public struct JournalEvent: Sendable, Equatable, Decodable {
+package struct JournalEvent: Sendable, Equatable, Decodable {
     /// The line's number, counted from 1.
-    public let n: Int
+    package let n: Int
     /// When it was recorded, by the host's clock.
-    public let t: Timestamp
+    package let t: Timestamp
     /// Seconds since the journal began, by a monotonic clock, rounded to the millisecond.
-    public let at: Double
+    package let at: Double
     /// What happened.
-    public let entry: JournalEntry
+    package let entry: JournalEntry
 
     private enum Keys: String, CodingKey {
         case n
@@ -24,7 +24,7 @@
     }
 
     /// Reads a line; throws `DecodingError` on an unknown kind or a missing field.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: Keys.self)
         n = try container.decode(Int.self, forKey: .n)
         t = try container.decode(Timestamp.self, forKey: .t)

@@ -1,11 +1,11 @@
-public import Foundation
+package import Foundation
 
 /// A journal, read back.
-@_documentation(visibility: internal) public struct JournalContents: Sendable, Equatable {
+package struct JournalContents: Sendable, Equatable {
     /// The whole lines, in order.
-    public let events: [JournalEvent]
+    package let events: [JournalEvent]
     /// What follows the last whole line, left by a write that was cut off; nil if there is nothing.
-    public let tornTail: String?
+    package let tornTail: String?
 }
 
 extension Journal {
@@ -15,7 +15,7 @@ extension Journal {
     /// line that is damaged or out of order makes the whole journal worthless.
     ///
     /// - Throws: ``EvidenceError`` with code `tornJournal` and the number of the damaged line.
-    public static func read(_ url: URL) throws -> JournalContents {
+    package static func read(_ url: URL) throws -> JournalContents {
         let data: Data
         do {
             data = try Data(contentsOf: url)

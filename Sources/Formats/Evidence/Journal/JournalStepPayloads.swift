@@ -1,16 +1,16 @@
 /// What the journal records about the runbook's steps.
 extension JournalEntry {
     /// A step that begins.
-    public struct StepStarted: Codable, Sendable, Equatable {
+    package struct StepStarted: Codable, Sendable, Equatable {
         /// Its line in the runbook, counted from 1.
-        public var line: Int
+        package var line: Int
         /// Who follows it.
-        public var role: StepRole
+        package var role: StepRole
         /// What is run or done.
-        public var command: String
+        package var command: String
 
         /// Records a beginning.
-        public init(line: Int, role: StepRole, command: String) {
+        package init(line: Int, role: StepRole, command: String) {
             self.line = line
             self.role = role
             self.command = command
@@ -18,26 +18,26 @@ extension JournalEntry {
     }
 
     /// A step that has ended.
-    public struct StepFinished: Codable, Sendable, Equatable {
+    package struct StepFinished: Codable, Sendable, Equatable {
         /// Its line in the runbook, counted from 1.
-        public var line: Int
+        package var line: Int
         /// Who followed it.
-        public var role: StepRole
+        package var role: StepRole
         /// What was run or done.
-        public var command: String
+        package var command: String
         /// What it wrote to standard output; for a block that a human runs, everything that the terminal showed.
-        public var stdout: String
+        package var stdout: String
         /// What it wrote to standard error.
-        public var stderr: String
+        package var stderr: String
         /// Its exit status; absent if nothing was run, or if it was stopped at its deadline.
-        public var exit: Int?
+        package var exit: Int?
         /// How long it took.
-        public var seconds: Double
+        package var seconds: Double
         /// Whether output was left out here for its size.
-        public var truncated: Bool
+        package var truncated: Bool
 
         /// Records an end.
-        public init(
+        package init(
             line: Int, role: StepRole, command: String, stdout: String, stderr: String, exit: Int?,
             seconds: Double, truncated: Bool = false
         ) {
@@ -53,16 +53,16 @@ extension JournalEntry {
     }
 
     /// Something that the simulated operator did.
-    public struct HumanAnswered: Codable, Sendable, Equatable {
+    package struct HumanAnswered: Codable, Sendable, Equatable {
         /// The line of the runbook that asked for it, counted from 1.
-        public var line: Int
+        package var line: Int
         /// The prompt that was answered, such as `Unseal Key (will be hidden):`, or what the operator saw.
-        public var prompt: String
+        package var prompt: String
         /// The name of the secret that was typed, never its value, or what the operator did.
-        public var gave: String
+        package var gave: String
 
         /// Records an answer.
-        public init(line: Int, prompt: String, gave: String) {
+        package init(line: Int, prompt: String, gave: String) {
             self.line = line
             self.prompt = prompt
             self.gave = gave

@@ -1,11 +1,11 @@
-public import Foundation
+package import Foundation
 
 /// One case's evidence, open for writing: its journal, its verdict, and its two entries in the chain.
-@_documentation(visibility: internal) public final class EvidenceCase: Sendable {
+package final class EvidenceCase: Sendable {
     /// The case's folder.
-    public let folder: URL
+    package let folder: URL
     /// The case's journal, open for writing.
-    public let journal: Journal
+    package let journal: Journal
 
     private let book: CaseBook
     private let begun: AppendedEntry
@@ -72,7 +72,7 @@ public import Foundation
     }
 
     /// The file of the verdict, `verdict.json`.
-    public var verdictFile: URL { folder.appending(path: CaseFiles.verdict) }
+    package var verdictFile: URL { folder.appending(path: CaseFiles.verdict) }
 
     /// Ends the case: records the verdict in the journal, replaces the draft with it, and enters it in the chain.
     ///
@@ -82,7 +82,7 @@ public import Foundation
     ///
     /// - Returns: The verdict as it was written, without secrets, so that it can be printed.
     @discardableResult
-    public func finish(_ verdict: Verdict) throws -> Verdict {
+    package func finish(_ verdict: Verdict) throws -> Verdict {
         var verdict = verdict
         // A case that began as a mutation must not end as a verdict that counts.
         verdict.mutation = verdict.mutation ?? mutation

@@ -1,10 +1,10 @@
-public import Foundation
+package import Foundation
 import Synchronization
 
 /// One run's evidence, open for writing.
-@_documentation(visibility: internal) public final class EvidenceRun: Sendable {
+package final class EvidenceRun: Sendable {
     /// The run's folder.
-    public let folder: URL
+    package let folder: URL
 
     private let log: ChainLog
     private let state: Mutex<State>
@@ -24,16 +24,16 @@ import Synchronization
     }
 
     /// The run's name.
-    public var id: String { record.id }
+    package var id: String { record.id }
 
     /// What is known of the run so far.
-    public var record: RunRecord { state.withLock { $0.record } }
+    package var record: RunRecord { state.withLock { $0.record } }
 
     /// Changes what is known of the run, and rewrites `run.json`.
     ///
     /// - Throws: ``EvidenceError`` with code `settled` once a case has begun, because the chain then holds the file's
     ///   digest.
-    public func update(_ change: (inout RunRecord) -> Void) throws {
+    package func update(_ change: (inout RunRecord) -> Void) throws {
         try state.withLock { state in
             guard !state.isSettled else {
                 throw EvidenceError(
@@ -50,7 +50,7 @@ import Synchronization
     }
 
     /// Lists a case as not run; unlike ``update(_:)``, this may be called at any time, and twice for one case.
-    public func skip(_ skipped: SkippedCase) throws {
+    package func skip(_ skipped: SkippedCase) throws {
         try state.withLock { state in
             guard !state.skipped.contains(skipped) else { return }
             try SkippedCase.write(state.skipped + [skipped], toRun: folder)
@@ -59,7 +59,7 @@ import Synchronization
     }
 
     /// Creates a new folder for a case, with sanitised names; if a case is run again, `-2`, `-3` and so on is appended.
-    public func caseFolder(suite: String, case name: String) throws -> URL {
+    package func caseFolder(suite: String, case name: String) throws -> URL {
         let suiteFolder = folder.appending(path: SafeName.of(suite))
         try Files.makeFolders(suiteFolder)
         for attempt in 1...10_000 {
@@ -74,7 +74,7 @@ import Synchronization
     ///
     /// Until ``EvidenceCase/finish(_:)`` the verdict is unproven and has no end time, so a case that is killed still
     /// leaves a trace.
-    public func beginCase(_ draft: Verdict, redactor: Redactor) throws -> EvidenceCase {
+    package func beginCase(_ draft: Verdict, redactor: Redactor) throws -> EvidenceCase {
         let record = state.withLock { state in
             state.isSettled = true
             return state.record

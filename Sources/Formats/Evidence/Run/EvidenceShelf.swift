@@ -1,5 +1,5 @@
 /// What a run's evidence is about, which decides in which folder it lies.
-@_documentation(visibility: internal) public enum EvidenceShelf: String, Codable, Sendable {
+package enum EvidenceShelf: String, Codable, Sendable {
     /// Verdicts of the runbook: what a gate may count.
     case verdicts
     /// Drills that were changed on purpose: controls, which must not pass, and experiments.

@@ -1,19 +1,19 @@
-public import Foundation
+package import Foundation
 
 /// The folder in which runs leave their evidence: one folder for each run, and `latest`, a link to the newest.
-@_documentation(visibility: internal) public struct EvidenceStore: Sendable {
+package struct EvidenceStore: Sendable {
     /// The folder; it need not exist yet.
-    public let root: URL
+    package let root: URL
 
     /// Uses this folder.
-    public init(root: URL) {
+    package init(root: URL) {
         self.root = root.absoluteURL
     }
 
     /// The folder that `DRILL_EVIDENCE` names, or else `evidence` in the checkout.
     ///
     /// Without a checkout it is `evidence` in the working directory.
-    public static func standard(
+    package static func standard(
         in checkout: String? = nil, environment: [String: String] = ProcessInfo.processInfo.environment
     ) -> EvidenceStore {
         let named = environment["DRILL_EVIDENCE"] ?? ""
@@ -22,7 +22,7 @@ public import Foundation
     }
 
     /// The store for mutation runs, with a chain of its own, apart from the verdicts that the gate and the map count.
-    public var mutations: EvidenceStore { EvidenceStore(root: root.appending(path: "mutations")) }
+    package var mutations: EvidenceStore { EvidenceStore(root: root.appending(path: "mutations")) }
 
     /// The link to the run that was opened last.
     private var link: URL { root.appending(path: "latest") }
@@ -34,12 +34,12 @@ public import Foundation
     /// `DRILL_KEY` names.
     ///
     /// - Throws: ``EvidenceError`` if the disk is full, permissions are missing, or the key cannot be used.
-    public func openRun(_ record: RunRecord) throws -> EvidenceRun {
+    package func openRun(_ record: RunRecord) throws -> EvidenceRun {
         try openRun(record, signedBy: SigningKey.named())
     }
 
     /// Opens a new run whose cases are signed by a key; nil leaves them unsigned.
-    public func openRun(_ record: RunRecord, signedBy key: SigningKey?) throws -> EvidenceRun {
+    package func openRun(_ record: RunRecord, signedBy key: SigningKey?) throws -> EvidenceRun {
         try Files.makeFolders(root)
         let moment = record.started.compact
         let mutationsHead = try? ChainHead(of: mutations.root, signedBy: key)
@@ -58,7 +58,7 @@ public import Foundation
     }
 
     /// The folder of a run: the one with this name, or without a name the latest.
-    public func runFolder(_ id: String? = nil) throws -> URL {
+    package func runFolder(_ id: String? = nil) throws -> URL {
         guard let id else {
             // Evidence that was copied may have lost the link, or the run that it led to.
             let named = try? FileManager.default.destinationOfSymbolicLink(atPath: link.path)
@@ -85,7 +85,7 @@ public import Foundation
     /// if ``SafeName`` would change its name, or if it is called `latest`: then it is a copy.
     ///
     /// - Throws: ``EvidenceError`` if there is a file in place of the folder.
-    public func runs() throws -> [String] {
+    package func runs() throws -> [String] {
         guard Files.isFolder(root) else {
             guard !FileManager.default.fileExists(atPath: root.path) else {
                 throw EvidenceError.system("read", root.path, errno: ENOTDIR)
@@ -100,7 +100,7 @@ public import Foundation
     }
 
     /// All verdicts of a run: the one with this name, or without a name the latest.
-    public func verdicts(run id: String? = nil) throws -> VerdictList {
+    package func verdicts(run id: String? = nil) throws -> VerdictList {
         try VerdictList(run: try runFolder(id))
     }
 }

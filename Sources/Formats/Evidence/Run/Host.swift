@@ -1,20 +1,20 @@
 import Foundation
 
 /// The computer that a run takes place on.
-@_documentation(visibility: internal) public struct Host: Codable, Sendable, Equatable {
+package struct Host: Codable, Sendable, Equatable {
     /// The operating system's full name, such as `Debian GNU/Linux 12 (bookworm)`.
-    public var system: String
+    package var system: String
     /// The kernel's name and release, such as `Linux 6.1.0-18-amd64`.
-    public var kernel: String
+    package var kernel: String
     /// The processor's architecture, such as `x86_64`.
-    public var architecture: String
+    package var architecture: String
     /// Processors that this process may use.
-    public var cores: Int
+    package var cores: Int
     /// Physical memory, in bytes.
-    public var memoryBytes: UInt64
+    package var memoryBytes: UInt64
 
     /// This computer.
-    public static var current: Host {
+    package static var current: Host {
         let process = ProcessInfo.processInfo
         var names = utsname()
         uname(&names)

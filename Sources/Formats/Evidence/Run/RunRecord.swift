@@ -1,57 +1,57 @@
-public import Foundation
+package import Foundation
 
 /// The conditions of a whole run, such as host, lab and sources: the content of `run.json`.
 ///
 /// It is written when the run opens and again whenever more is known. What is not known is left out.
-@_documentation(visibility: internal) public struct RunRecord: Codable, Sendable, Equatable {
+package struct RunRecord: Codable, Sendable, Equatable {
     /// The schema that this code writes.
-    public static let currentSchema = "drill-run/1"
+    package static let currentSchema = "drill-run/1"
 
     /// The form of this file, `drill-run/1`.
-    public var schema: String
+    package var schema: String
     /// The run's name, which is also its folder's; the store sets it when the run opens.
-    public internal(set) var id: String
+    package internal(set) var id: String
     /// What its evidence is about; absent in older runs.
-    public var shelf: EvidenceShelf?
+    package var shelf: EvidenceShelf?
     /// When the run opened.
-    public var started: Timestamp
+    package var started: Timestamp
     /// The computer that it ran on.
-    public var host: Host
+    package var host: Host
     /// How guests' instructions were run, and what was tried before; absent for containers.
-    public var accelerator: Acceleration?
+    package var accelerator: Acceleration?
     /// What made the machines: `containers` or `qemu`.
-    public var provider: String?
+    package var provider: String?
     /// What that provider cannot represent, one sentence each; absent if it names nothing.
-    public var providerLimits: [String]?
+    package var providerLimits: [String]?
     /// The hosts outside the sandbox that stayed reachable during drills, with wildcards; absent if there were none.
-    public var reachableHosts: [String]?
+    package var reachableHosts: [String]?
     /// The lab's profile.
-    public var profile: String?
+    package var profile: String?
     /// What stood in for parts of prod.
-    public var substitutions: [Substitution]
+    package var substitutions: [Substitution]
     /// What was observed in the guests, compared with prod and with what the profile declares.
-    public var observed: [ParityObservation]
+    package var observed: [ParityObservation]
     /// When ``observed`` was recorded, which may have been in an earlier run of the same checkpoint.
     package var observedAt: Timestamp?
     /// The commit of the checkout; absent outside one.
-    public var commit: String?
+    package var commit: String?
     /// Whether the checkout differed from that commit.
-    public var dirty: Bool?
+    package var dirty: Bool?
     /// The digests of what went into the run.
-    public var digests: Digests
+    package var digests: Digests
     /// The checks which show that nothing outside could be reached.
-    public var boundary: [BoundaryCheck]
+    package var boundary: [BoundaryCheck]
     /// Whether somebody turned off the sandbox's isolation on purpose.
-    public var wallLowered: Bool
+    package var wallLowered: Bool
     /// The game day that the run is part of; absent if it is part of none.
-    public var gameDay: String?
+    package var gameDay: String?
     /// The head of the mutations' trail when the run opened; absent if there was none.
     ///
     /// With this, a saved head of the verdicts' trail also shows whether controls were removed.
     package internal(set) var mutationsHead: ChainHead?
 
     /// The record at the start of a run, when only the host is known.
-    public init(started: Timestamp = .now) {
+    package init(started: Timestamp = .now) {
         schema = RunRecord.currentSchema
         id = ""
         self.started = started
@@ -64,7 +64,7 @@ public import Foundation
     }
 
     /// Reads a run's folder; throws ``EvidenceError`` when `run.json` is missing or is not what this code writes.
-    public init(run folder: URL) throws {
+    package init(run folder: URL) throws {
         let file = folder.appending(path: CaseFiles.run)
         do {
             self = try EvidenceJSON.decoder.decode(RunRecord.self, from: Data(contentsOf: file))
@@ -79,15 +79,15 @@ public import Foundation
 }
 
 /// SHA-256 digests, in lower-case hexadecimal, of what went into a run; absent until known.
-@_documentation(visibility: internal) public struct Digests: Codable, Sendable, Equatable {
+package struct Digests: Codable, Sendable, Equatable {
     /// What configured the guests: the files of ``ProfileMaterials``.
-    public var plays: String?
+    package var plays: String?
     /// What the machine image was built from: its key in the cache.
-    public var image: String?
+    package var image: String?
     /// The parity manifest.
-    public var parity: String?
+    package var parity: String?
     /// The runbook, whole.
-    public var runbook: String?
+    package var runbook: String?
     /// The files that the runbook's steps may call, by their paths beside it; absent if it names none.
     package var runbookFiles: String?
     /// Git's tree id of each seeded clone, or `edited`, keyed by name; absent if verdicts are bound to no clone.
@@ -97,12 +97,12 @@ public import Foundation
     /// The ``lab(plays:clones:)`` digest of the restored lab, which for `apply` is the base; absent in older runs.
     package var builtFrom: String?
     /// The checkpoint that was restored.
-    public var checkpoint: String?
+    package var checkpoint: String?
     /// The harness's sources: `Package.swift` and everything under `Sources/`.
-    public var harness: String?
+    package var harness: String?
 
     /// Creates a set of the digests that are known.
-    public init(
+    package init(
         plays: String? = nil, image: String? = nil, parity: String? = nil, runbook: String? = nil,
         checkpoint: String? = nil, harness: String? = nil
     ) {

@@ -1,14 +1,14 @@
 /// The accelerator that ran the guests' instructions, and why it was chosen.
-@_documentation(visibility: internal) public struct Acceleration: Codable, Sendable, Equatable {
+package struct Acceleration: Codable, Sendable, Equatable {
     /// The accelerator that was used, such as `emulation`.
-    public var name: String
+    package var name: String
     /// The accelerators that were tried with a guest kernel, or were found to be missing, such as `kvm`.
-    public var tried: [String]
+    package var tried: [String]
     /// Why it was chosen.
-    public var reason: String
+    package var reason: String
 
     /// Records the decision.
-    public init(name: String, tried: [String], reason: String) {
+    package init(name: String, tried: [String], reason: String) {
         self.name = name
         self.tried = tried
         self.reason = reason
@@ -16,9 +16,9 @@
 }
 
 /// One component as it was seen in the guests, compared with prod and with what the profile declares.
-@_documentation(visibility: internal) public struct ParityObservation: Codable, Sendable, Equatable {
+package struct ParityObservation: Codable, Sendable, Equatable {
     /// How the observed compares with the expected.
-    public enum Comparison: String, Codable, Sendable {
+    package enum Comparison: String, Codable, Sendable {
         /// As declared.
         case ok
         /// Not as declared, or not seen at all.
@@ -26,18 +26,18 @@
     }
 
     /// The component, such as `vault`.
-    public var component: String
+    package var component: String
     /// What prod has; absent when prod has no such thing.
-    public var prod: String?
+    package var prod: String?
     /// What the profile declares for the sandbox; absent when it declares that there is nothing.
-    public var expected: String?
+    package var expected: String?
     /// What was seen in the guests; absent when nothing was.
-    public var observed: String?
+    package var observed: String?
     /// Whether ``observed`` equals ``expected``.
-    public var comparison: Comparison
+    package var comparison: Comparison
 
     /// Compares the two texts exactly, so the caller must write versions in the same form.
-    public init(component: String, prod: String?, expected: String?, observed: String?) {
+    package init(component: String, prod: String?, expected: String?, observed: String?) {
         self.component = component
         self.prod = prod
         self.expected = expected
@@ -47,18 +47,18 @@
 }
 
 /// One check of the sandbox's isolation.
-@_documentation(visibility: internal) public struct BoundaryCheck: Codable, Sendable, Equatable {
+package struct BoundaryCheck: Codable, Sendable, Equatable {
     /// From where and what was tried, such as `operator: routes`.
-    public var check: String
+    package var check: String
     /// Whether the isolation held.
-    public var ok: Bool
+    package var ok: Bool
     /// What was seen, for a person to read.
-    public var seen: String
+    package var seen: String
     /// How long it took.
-    public var seconds: Double
+    package var seconds: Double
 
     /// Records a check.
-    public init(check: String, ok: Bool, seen: String, seconds: Double) {
+    package init(check: String, ok: Bool, seen: String, seconds: Double) {
         self.check = check
         self.ok = ok
         self.seen = seen

@@ -1,10 +1,10 @@
-public import Foundation
+package import Foundation
 
 /// A case that a run left out because its provider lacks a capability, or a variant that does not apply.
 ///
 /// These are kept in the run's `not-run.json`. The chain does not cover that file: it can only say that something was
 /// not drilled, and the gate asks for a verdict either way.
-@_documentation(visibility: internal) public struct SkippedCase: Codable, Sendable, Hashable {
+package struct SkippedCase: Codable, Sendable, Hashable {
     private struct File: Codable {
         var schema = SkippedCase.schema
         var cases: [SkippedCase]
@@ -14,20 +14,20 @@ public import Foundation
     private static let fileName = "not-run.json"
 
     /// The drill, such as `PowerCut`.
-    public var drill: String
+    package var drill: String
     /// The case within it.
-    public var `case`: String
+    package var `case`: String
     /// The capabilities that the case needs and the provider lacks, such as `volatile-disk`.
-    public var missingCapabilities: [String]
+    package var missingCapabilities: [String]
     /// The command that runs the case on a provider that has them.
-    public var command: String
+    package var command: String
     /// The bad-night variant, if this is one that no provider would run.
     package var badNight: Verdict.BadNight?
     /// Why that variant does not apply.
     package var reason: String?
 
     /// Describes a case that was not run.
-    public init(drill: String, case: String, missingCapabilities: [String], command: String) {
+    package init(drill: String, case: String, missingCapabilities: [String], command: String) {
         self.drill = drill
         self.case = `case`
         self.missingCapabilities = missingCapabilities
@@ -42,7 +42,7 @@ public import Foundation
     /// The cases that the run in this folder left out; empty if it left out none.
     ///
     /// - Throws: ``EvidenceError`` if the list is there and cannot be read.
-    public static func all(inRun folder: URL) throws -> [SkippedCase] {
+    package static func all(inRun folder: URL) throws -> [SkippedCase] {
         let url = folder.appending(path: fileName)
         guard FileManager.default.fileExists(atPath: url.path) else { return [] }
         let file: File

@@ -6,12 +6,12 @@ package import Foundation
 /// text. Each of these may be percent-encoded, or escaped as in JSON once or twice. Vault prints its shares both in
 /// base64 and in hexadecimal, so a base64 secret is also found as the hexadecimal of the bytes that it encodes. Not
 /// found: base64 broken over lines, a secret cut in two by shell quoting, and one split over two texts.
-@_documentation(visibility: internal) public struct Redactor: Sendable {
+package struct Redactor: Sendable {
     /// A redactor that knows no secrets.
-    public static let none = Redactor()
+    package static let none = Redactor()
 
     /// The minimum length of a secret; shorter ones are refused, because they would redact half of every text.
-    public static let shortestSecret = 4
+    package static let shortestSecret = 4
 
     private var patterns: [SecretPattern] = []
     /// The indices of the patterns that can match at a position, keyed by the four bytes at that position.
@@ -29,12 +29,12 @@ package import Foundation
     ///
     /// - Throws: ``EvidenceError`` with code `badSecret`, which names the secret and never shows it, if one has fewer
     ///   than ``shortestSecret`` characters or its name is not letters, digits, space, `.`, `_` or `-`.
-    public init(_ secrets: [String: String]) throws {
+    package init(_ secrets: [String: String]) throws {
         self = try Redactor.none.adding(secrets)
     }
 
     /// This redactor with more secrets; one name may have several values.
-    public func adding(_ secrets: [String: String]) throws -> Redactor {
+    package func adding(_ secrets: [String: String]) throws -> Redactor {
         var extended = self
         for (name, value) in secrets.sorted(by: { $0.key < $1.key })
         where extended.known[name, default: []].insert(value).inserted {
@@ -56,7 +56,7 @@ package import Foundation
     /// The text without secrets.
     ///
     /// Overlapping secrets are replaced together, under the name of the longest one.
-    public func redact(_ text: String) -> String {
+    package func redact(_ text: String) -> String {
         guard !patterns.isEmpty else { return text }
         var text = text
         return text.withUTF8 { bytes in

@@ -1,17 +1,17 @@
-public import Foundation
+package import Foundation
 
 /// Searches for secrets where there must be none: known values in every encoding that a redactor knows, and whatever
 /// looks like a secret.
-@_documentation(visibility: internal) public struct SecretScan: Sendable {
+package struct SecretScan: Sendable {
     private let known: Redactor
 
     /// Creates a scan for the secrets that this redactor knows, and for everything that looks like a secret.
-    public init(knowing redactor: Redactor) {
+    package init(knowing redactor: Redactor) {
         known = redactor
     }
 
     /// The findings in a text, in the order of its lines; known secrets have the redactor's names.
-    public func findings(in text: String, of file: String) -> [SecretFinding] {
+    package func findings(in text: String, of file: String) -> [SecretFinding] {
         let lines = LineCounter(text)
         let values = known.occurrences(in: text).map {
             SecretFinding(file: file, line: lines.line(utf8: $0.offset), what: "the secret `\($0.name)`")
@@ -31,7 +31,7 @@ public import Foundation
     ///
     /// - Returns: The number of files that were read, and the findings.
     /// - Throws: ``EvidenceError`` if one of them cannot be read.
-    public func findings(at path: URL) throws -> (files: Int, findings: [SecretFinding]) {
+    package func findings(at path: URL) throws -> (files: Int, findings: [SecretFinding]) {
         try Self.files(path).reduce(into: (0, [])) { found, file in
             guard let data = try? Data(contentsOf: file) else {
                 throw EvidenceError(

@@ -1,4 +1,4 @@
-public import Ledger
+package import Ledger
 
 extension Verdict.Ledger {
     /// For each store whose only copy was destroyed, the period (in seconds of the case) whose writes may be lost.
@@ -6,8 +6,9 @@ extension Verdict.Ledger {
     /// It begins before the injection, by as many seconds as the store's backups may lag behind. It ends when the fault
     /// was confirmed: after that the destroyed machine cannot have acknowledged anything. A case may name another
     /// end, such as the restore that discarded later writes.
-    public func concessions(from injected: Double?, until confirmed: Double?) -> [String: ClosedRange<Double>]
-    {
+    package func concessions(from injected: Double?, until confirmed: Double?) -> [String: ClosedRange<
+        Double
+    >] {
         guard let injected, let confirmed, confirmed >= injected else { return [:] }
         // A damaged verdict may hold a negative number, which counts as 0.
         return concededSeconds.reduce(into: [:]) { spans, store in
@@ -26,7 +27,7 @@ extension Verdict.Ledger {
     }
 
     /// Adds the result for one store, once all its writes are read back.
-    public mutating func take(_ account: LedgerAccount) {
+    package mutating func take(_ account: LedgerAccount) {
         let judgement = account.judgement
         acknowledged += judgement.acknowledged
         refused += judgement.refused

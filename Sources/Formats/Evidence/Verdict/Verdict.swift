@@ -7,24 +7,24 @@ package import Foundation
 /// out and never as zero. `notes`, `mutation`, `lostWrites`, `providerLimits`, `wallLowered` and a substitution's
 /// `standIn` are left out if there is nothing to report, and so are `warnings`, `unreadStores`, `longestGapSeconds` and
 /// `probeFailedSeconds`; `kind` and `base` are left out of a drill's verdict.
-@_documentation(visibility: internal) public struct Verdict: Codable, Sendable, Equatable {
+package struct Verdict: Codable, Sendable, Equatable {
     /// The schema that this code writes, and the only one that it reads.
-    public static let currentSchema = "drill-verdict/1"
+    package static let currentSchema = "drill-verdict/1"
     /// The reason of a case without a verdict: its file cannot tell whether it still runs or was cut off.
-    public static let noVerdictYet = "no verdict yet: the case still runs, or its run was cut off"
+    package static let noVerdictYet = "no verdict yet: the case still runs, or its run was cut off"
     /// The beginning of the reason if a case was cut off while it ran.
-    public static let wasCutOff = "the run was cut off"
+    package static let wasCutOff = "the run was cut off"
     /// The ``mutation`` of the control that the gate may ask for.
     package static let emptySection = "empty section"
 
     /// Whether the run was cut off, so that the verdict says nothing about the runbook.
-    public var isCutOff: Bool {
+    package var isCutOff: Bool {
         // Verdicts of 1.3.0 and older have no cause.
         finished == nil || cause.map { $0 == .cutOff } ?? reason.hasPrefix(Self.wasCutOff)
     }
 
     /// The result of a case; only `passed` counts.
-    public enum Result: String, Codable, Sendable, CaseIterable {
+    package enum Result: String, Codable, Sendable, CaseIterable {
         /// The fault took effect, the section was followed, the lab is whole again within its budget, and no loss
         /// exceeds what is allowed.
         case passed
@@ -37,75 +37,75 @@ package import Foundation
     }
 
     /// The form of this file, `drill-verdict/1`.
-    public var schema: String
+    package var schema: String
     /// What was judged, if not a drill; such a verdict has ``checks`` in place of a section and a fault.
-    public var kind: Kind?
+    package var kind: Kind?
     /// The checks of a fidelity gate or an applied change, in order; in a drill, the checks after the recovery.
-    public var checks: [Check]?
+    package var checks: [Check]?
     /// The commit whose lab a change was applied to.
-    public var base: String?
+    package var base: String?
     /// The drill that has restored the lab before the change was applied; absent if none has, and before 1.7.0.
     package var afterDrill: String?
     /// The drill's suite, such as `VaultSeal`.
-    public var drill: String
+    package var drill: String
     /// The case within it, such as `operator seal on the active node`.
-    public var `case`: String
+    package var `case`: String
     /// The section of the runbook that was followed; null until it is known.
-    @ExplicitNull public var section: Section?
+    @ExplicitNull package var section: Section?
     /// SHA-256 of the columns that people edit in the drill's row of RECOVERY_MAP.md; null when it was not read.
-    @ExplicitNull public var mapRowSHA256: String?
+    @ExplicitNull package var mapRowSHA256: String?
     /// SHA-256 of the drill's own sources, or of a manifest's case with its probes and stores; null when not read.
-    @ExplicitNull public var drillSHA256: String?
+    @ExplicitNull package var drillSHA256: String?
     /// The result.
-    public var result: Result
+    package var result: Result
     /// The reason, in one sentence that names the line of the runbook if one is to blame.
-    public var reason: String
+    package var reason: String
     /// The parts that the reason was made from; absent in a pass, and before 1.6.0.
     package private(set) var explanation: Explanation?
     /// The category of ``reason``, for programs; absent in a pass.
     package var cause: Cause?
     /// What a reader should know besides, one sentence each, such as what a loss means at prod's backup schedule.
-    public var notes: [String]?
+    package var notes: [String]?
     /// The notes that say what to do, the most important first.
     package var advice: [String]?
     /// What production would not achieve although this drill does, one sentence each.
-    public var warnings: [String]?
+    package var warnings: [String]?
     /// How the drill was altered on purpose, such as `step 3 removed`; absent in a drill of the runbook as written.
     ///
     /// A verdict with a mutation enters the chain as a control, whatever its run's shelf, so it never counts for the gate
     /// or the map.
-    public var mutation: String?
+    package var mutation: String?
     /// The bad-night variant; absent in a plain case.
     package var badNight: BadNight?
     /// The fault that was injected; null until then.
-    @ExplicitNull public var fault: Fault?
+    @ExplicitNull package var fault: Fault?
     /// The steps that were run, in order.
-    public var steps: [Step]
+    package var steps: [Step]
     /// Seconds from the injection until everything was whole, a person's declared minutes included; null if never.
-    @ExplicitNull public var recoverySeconds: Double?
+    @ExplicitNull package var recoverySeconds: Double?
     /// How many seconds the drill itself delayed the recovery after the fault was confirmed; absent if it did not.
     ///
     /// Neither ``recoverySeconds`` nor ``outageSeconds`` contains that time.
     package var waitedSeconds: Double?
     /// The recovery time that RECOVERY_MAP.md allows, in seconds; null if the map was not read.
-    @ExplicitNull public var budgetSeconds: Double?
+    @ExplicitNull package var budgetSeconds: Double?
     /// The clients' writes.
-    public var ledger: Ledger
+    package var ledger: Ledger
     /// For each store, the seconds from the injection to the first acknowledged write after the last failed one.
     ///
     /// A write failed if it was refused or got no answer. 0 when none failed; null when the store did not come back, or
     /// nothing was written after the injection. A store that is not here was not written to.
-    public var outageSeconds: [String: Double?]
+    package var outageSeconds: [String: Double?]
     /// For each store that acknowledged a write after the fault, the longest time between two acknowledgements.
-    public var longestGapSeconds: [String: Double]?
+    package var longestGapSeconds: [String: Double]?
     /// For each probe that was seen to fail after the fault, for about how many seconds it did.
-    public var probeFailedSeconds: [String: Double]?
+    package var probeFailedSeconds: [String: Double]?
     /// The same without ``waitedSeconds``; absent if the drill did not wait.
     package var probeOutageSeconds: [String: Double]?
     /// The stores that could not be read back while others could; ``ledger`` does not count their losses.
-    public var unreadStores: [String]?
+    package var unreadStores: [String]?
     /// The real backups that the section was given; absent if it was given none.
-    public var backups: [Backup]?
+    package var backups: [Backup]?
     /// How the lab after the recovery compares with the lab before the fault; absent if it was not surveyed twice.
     package var survey: Survey?
     /// What an applied change has done; absent in other verdicts.
@@ -113,18 +113,18 @@ package import Foundation
     /// True if the lab has no store, so that no loss was measured; absent otherwise.
     package var hasNoStore: Bool?
     /// What the drill ran in.
-    public var sandbox: Sandbox
+    package var sandbox: Sandbox
     /// When the case began.
-    public var started: Timestamp
+    package var started: Timestamp
     /// When it ended; null while it runs, and forever if it was cut off.
-    @ExplicitNull public var finished: Timestamp?
+    @ExplicitNull package var finished: Timestamp?
     /// The commit of the checkout, `unknown` outside one.
-    public var commit: String
+    package var commit: String
     /// Whether the checkout differed from that commit.
-    public var dirty: Bool
+    package var dirty: Bool
 
     /// The verdict with which every case begins: unproven, cut off, and nothing known.
-    public init(drill: String, case: String, started: Timestamp = .now) {
+    package init(drill: String, case: String, started: Timestamp = .now) {
         schema = Verdict.currentSchema
         self.drill = drill
         self.case = `case`

@@ -1,16 +1,16 @@
 extension Verdict {
     /// A real backup that a case was given; nothing of its content is here.
-    public struct Backup: Codable, Sendable, Equatable {
+    package struct Backup: Codable, Sendable, Equatable {
         /// Its name in the manifest.
-        public var name: String
+        package var name: String
         /// Its path below the operator's folder of backups.
-        public var file: String
+        package var file: String
         /// How long before the case it was last written.
-        public var ageSeconds: Double
+        package var ageSeconds: Double
         /// Its size.
-        public var bytes: Int
+        package var bytes: Int
         /// SHA-256 of its content, or of the names and sizes of a folder's files, in lower-case hexadecimal.
-        public var sha256: String
+        package var sha256: String
 
         package init(name: String, file: String, ageSeconds: Double, bytes: Int, sha256: String) {
             self.name = name

@@ -1,6 +1,6 @@
 extension Verdict {
     /// What a verdict is about, if it is not about a drill.
-    public enum Kind: String, Codable, Sendable {
+    package enum Kind: String, Codable, Sendable {
         /// A fidelity gate: whether the lab can stand for production.
         case gate
         /// A change, applied to the lab of its base while clients write.
@@ -8,16 +8,16 @@ extension Verdict {
     }
 
     /// One thing that was checked.
-    public struct Check: Codable, Sendable, Equatable {
+    package struct Check: Codable, Sendable, Equatable {
         /// What it is, such as `Vault role`.
-        public var name: String
+        package var name: String
         /// Whether it is as it should be.
-        public var holds: Bool
+        package var holds: Bool
         /// What was seen.
-        public var seen: String
+        package var seen: String
 
         /// Records a check.
-        public init(name: String, holds: Bool, seen: String) {
+        package init(name: String, holds: Bool, seen: String) {
             self.name = name
             self.holds = holds
             self.seen = seen
@@ -25,7 +25,7 @@ extension Verdict {
     }
 
     /// The ``drill`` of a verdict of the kind `apply`.
-    public static let applySuite = "Apply"
+    package static let applySuite = "Apply"
     /// The ``case`` of an `apply` verdict, unless it is a variant or comes after a drill.
     package static let applyCase = "the change"
 
@@ -37,5 +37,5 @@ extension Verdict {
         package func name(of plainCase: String = Verdict.applyCase) -> String { "\(plainCase) [\(rawValue)]" }
     }
     /// The values that ``drill`` can have in a verdict of the kind `gate`.
-    public static let gateSuites = ["Parity", "Canary", "Idempotence", "Plan"]
+    package static let gateSuites = ["Parity", "Canary", "Idempotence", "Plan"]
 }

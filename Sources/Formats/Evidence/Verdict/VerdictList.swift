@@ -1,25 +1,25 @@
-public import Foundation
+package import Foundation
 
 /// All verdicts of one run, in the order of their folders' names.
-@_documentation(visibility: internal) public struct VerdictList: Sendable, Equatable {
+package struct VerdictList: Sendable, Equatable {
     /// The run's name.
-    public let run: String
+    package let run: String
     /// A case that was begun.
-    public struct Case: Sendable, Equatable {
+    package struct Case: Sendable, Equatable {
         /// Its folder.
-        public let folder: URL
+        package let folder: URL
         /// Its verdict; one that cannot be read is unproven and says why.
-        public let verdict: Verdict
+        package let verdict: Verdict
     }
     /// Every case that was begun.
-    public let cases: [Case]
+    package let cases: [Case]
     /// The verdict of each case.
-    public var verdicts: [Verdict] { cases.map(\.verdict) }
+    package var verdicts: [Verdict] { cases.map(\.verdict) }
     /// The cases that the run's provider could not run; they have no verdict.
-    public let skipped: [SkippedCase]
+    package let skipped: [SkippedCase]
 
     /// Reads a run's folder; throws ``EvidenceError`` when it cannot be listed.
-    public init(run folder: URL) throws {
+    package init(run folder: URL) throws {
         run = folder.lastPathComponent
         skipped = try SkippedCase.all(inRun: folder)
         cases = try Files.folders(in: folder).flatMap { suite in

@@ -1,5 +1,5 @@
 /// Who carries out a step.
-@_documentation(visibility: internal) public enum StepRole: String, Codable, Sendable {
+package enum StepRole: String, Codable, Sendable {
     /// A shell block that is run.
     case agent
     /// An item that the simulated operator plays.
@@ -8,16 +8,16 @@
 
 extension Verdict {
     /// A section of the runbook, by title, place and text.
-    public struct Section: Codable, Sendable, Equatable {
+    package struct Section: Codable, Sendable, Equatable {
         /// The heading's text.
-        public var title: String
+        package var title: String
         /// The heading's line, counted from 1.
-        public var line: Int
+        package var line: Int
         /// SHA-256 of the section's text, in lower-case hexadecimal.
-        public var sha256: String
+        package var sha256: String
 
         /// Names a section.
-        public init(title: String, line: Int, sha256: String) {
+        package init(title: String, line: Int, sha256: String) {
             self.title = title
             self.line = line
             self.sha256 = sha256
@@ -25,18 +25,18 @@ extension Verdict {
     }
 
     /// A fault that was injected.
-    public struct Fault: Codable, Sendable, Equatable {
+    package struct Fault: Codable, Sendable, Equatable {
         /// What it is, such as `vault operator seal`.
-        public var kind: String
+        package var kind: String
         /// What it hit, such as `pi2`.
-        public var target: String
+        package var target: String
         /// Whether the fault was seen from a place other than the one that injected it.
-        public var confirmed: Bool
+        package var confirmed: Bool
         /// What was last seen from that other place; null if nothing was seen.
-        @ExplicitNull public var seen: String?
+        @ExplicitNull package var seen: String?
 
         /// Describes a fault; it is not confirmed until it was seen from another place.
-        public init(kind: String, target: String, confirmed: Bool = false, seen: String? = nil) {
+        package init(kind: String, target: String, confirmed: Bool = false, seen: String? = nil) {
             self.kind = kind
             self.target = target
             self.confirmed = confirmed
@@ -45,20 +45,20 @@ extension Verdict {
     }
 
     /// One step that was carried out.
-    public struct Step: Codable, Sendable, Equatable {
+    package struct Step: Codable, Sendable, Equatable {
         /// Its line in the runbook, counted from 1.
-        public var line: Int
+        package var line: Int
         /// Who carried it out.
-        public var role: StepRole
+        package var role: StepRole
         /// What was run or done, redacted.
-        public var command: String
+        package var command: String
         /// The exit status; null if nothing was run, or if it was stopped at its deadline.
-        @ExplicitNull public var exit: Int?
+        @ExplicitNull package var exit: Int?
         /// How long it took.
-        public var seconds: Double
+        package var seconds: Double
 
         /// Records a step.
-        public init(line: Int, role: StepRole, command: String, exit: Int?, seconds: Double) {
+        package init(line: Int, role: StepRole, command: String, exit: Int?, seconds: Double) {
             self.line = line
             self.role = role
             self.command = command
@@ -68,26 +68,26 @@ extension Verdict {
     }
 
     /// What the drill ran in.
-    public struct Sandbox: Codable, Sendable, Equatable {
+    package struct Sandbox: Codable, Sendable, Equatable {
         /// What made the machines: `containers` or `qemu`.
-        public var provider: String
+        package var provider: String
         /// What that provider cannot represent, one sentence each; absent if it names nothing.
-        public var providerLimits: [String]?
+        package var providerLimits: [String]?
         /// How the guests' instructions were run, such as `emulation` or `kvm`; `none` for containers.
-        public var accelerator: String
+        package var accelerator: String
         /// The profile, such as `lab`.
-        public var profile: String
+        package var profile: String
         /// Versions seen in the guests, by component.
-        public var observed: [String: String]
+        package var observed: [String: String]
         /// What stood in for parts of prod.
-        public var substitutions: [Substitution]
+        package var substitutions: [Substitution]
         /// True if somebody turned off the sandbox's isolation on purpose; absent otherwise.
-        public var wallLowered: Bool?
+        package var wallLowered: Bool?
         /// The hosts outside the sandbox that stayed reachable during drills, with wildcards; absent if there were none.
-        public var reachableHosts: [String]?
+        package var reachableHosts: [String]?
 
         /// Describes a sandbox; unknown values are `unknown`.
-        public init(
+        package init(
             provider: String = "unknown", accelerator: String = "unknown", profile: String = "unknown",
             observed: [String: String] = [:], substitutions: [Substitution] = []
         ) {
@@ -99,7 +99,7 @@ extension Verdict {
         }
 
         /// Describes the sandbox of a run, as far as its record knows it.
-        public init(of run: RunRecord) {
+        package init(of run: RunRecord) {
             self.init(
                 provider: run.provider ?? "unknown",
                 accelerator: run.accelerator?.name ?? (run.provider == nil ? "unknown" : "none"),
@@ -110,7 +110,7 @@ extension Verdict {
         }
 
         /// The provider with its accelerator, if it has one: `qemu (kvm)`, or `containers`.
-        public var providerDescription: String {
+        package var providerDescription: String {
             ["none", "unknown"].contains(accelerator) ? provider : "\(provider) (\(accelerator))"
         }
     }

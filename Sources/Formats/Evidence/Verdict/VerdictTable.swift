@@ -3,7 +3,7 @@ extension VerdictList {
     ///
     /// There is one row for each case, then a block for each case that has not passed, the cases that were not run, the
     /// notes, and the counts. A run of one change has no rows: it begins with the verdict and its cause.
-    public func table(color: Bool = false) -> String { table(color: color, length: .usual) }
+    package func table(color: Bool = false) -> String { table(color: color, length: .usual) }
 
     /// How much of an applied change a table shows.
     package enum Length: Sendable {

@@ -2,25 +2,25 @@ import Basics
 import Foundation
 
 /// What the check knows about the profile that would drill a runbook; nil parts are not checked, as the report says.
-@_documentation(visibility: internal) public struct CheckedProfile {
+package struct CheckedProfile {
     /// The names of the placeholders that the sandbox has values for.
-    public var bindings: Set<String> = []
+    package var bindings: Set<String> = []
     /// The `[HUMAN]` items that the simulated operator plays.
-    public var playedItems: Set<String> = []
+    package var playedItems: Set<String> = []
     /// What a manual step may name under `does`.
-    public var manualActions: Set<String>?
+    package var manualActions: Set<String>?
     /// The variables that the operator's shell starts with, besides those of any shell.
-    public var variables: Set<String> = []
+    package var variables: Set<String> = []
     /// The names and addresses that exist in the sandbox; `*.lab.test` stands for all below it.
-    public var hosts: [String]?
+    package var hosts: [String]?
     /// The programs on the operator's side.
-    public var operatorPrograms: ProgramSet?
+    package var operatorPrograms: ProgramSet?
     /// The programs of the machines.
-    public var machinePrograms: ProgramSet?
+    package var machinePrograms: ProgramSet?
     /// Programs that are known to be missing, for a side whose programs are not known.
-    public var lacking: Set<String> = []
+    package var lacking: Set<String> = []
     /// Returns why a line names production, or nil.
-    public var addressCheck: (String) -> String? = { _ in nil }
+    package var addressCheck: (String) -> String? = { _ in nil }
 
     /// The lowest weight of a finding that keeps a drill from starting.
     package var stoppingWeight = RunbookFinding.Weight.blocking
@@ -36,15 +36,15 @@ import Foundation
     var networks: [LabNetwork] = []
 
     /// A profile of which nothing is known.
-    public init() {}
+    package init() {}
 
     /// What the `lab` profile lacks for certain, since it has no Kubernetes.
-    public static let kubernetesPrograms: Set<String> = [
+    package static let kubernetesPrograms: Set<String> = [
         "argocd", "crictl", "ctr", "docker", "docker-compose", "helm", "k3s", "kubectl", "longhornctl",
     ]
 
     /// Sentences about what cannot be checked because it is not known.
-    public var gaps: [String] {
+    package var gaps: [String] {
         var gaps: [String] = []
         if operatorPrograms == nil || machinePrograms == nil {
             let side =
@@ -63,11 +63,11 @@ import Foundation
 }
 
 /// The programs in some folders of one side of a sandbox; all of these folders are on its `PATH`.
-@_documentation(visibility: internal) public struct ProgramSet: Sendable, Hashable {
+package struct ProgramSet: Sendable, Hashable {
     private var folders: [String: Set<String>] = [:]
 
     /// Takes absolute paths as the sandbox sees them.
-    public init(paths: some Sequence<String> = [String]()) {
+    package init(paths: some Sequence<String> = [String]()) {
         for path in paths {
             guard let slash = path.lastIndex(of: "/") else { continue }
             folders[Self.merged(path[..<slash]), default: []].insert(String(path[slash...].dropFirst()))
@@ -83,7 +83,7 @@ import Foundation
     }
 
     /// Adds the files of a host folder that the sandbox sees at `place`; a missing folder adds nothing.
-    public mutating func add(folder: String, at place: String) {
+    package mutating func add(folder: String, at place: String) {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         folders[Self.merged(place[...]), default: []].formUnion(names)
     }

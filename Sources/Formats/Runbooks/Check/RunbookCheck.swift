@@ -1,5 +1,5 @@
 /// Checks which sections of a runbook can be drilled, without starting a machine.
-@_documentation(visibility: internal) public enum RunbookCheck {
+package enum RunbookCheck {
     static let noDrill = "no drill tests this section; give it a row in RECOVERY_MAP.md"
 
     /// A finding for every section that has steps or is named in the map, in the order of the lines, without notes.
@@ -10,7 +10,7 @@
     ///   - playedItems: the [HUMAN] items that the simulated operator plays. They must equal `Step.item`, except for
     ///     white space, as they must when the section is followed.
     ///   - addressCheck: returns why a line names an address of prod, or nil.
-    public static func findings(
+    package static func findings(
         runbook: Runbook, map: [RecoveryMap.Row], bindings: Set<String>, playedItems: Set<String>,
         addressCheck: (String) -> String?
     ) -> [SectionFinding] {
@@ -35,7 +35,7 @@
     /// numbered in sequence are checked together. `ShellLint` checks syntax and variables.
     ///
     /// - Parameter map: The rows of one profile; nil if there is no map, so that no section lacks its drill.
-    public static func findings(runbook: Runbook, map: [RecoveryMap.Row]?, profile: CheckedProfile)
+    package static func findings(runbook: Runbook, map: [RecoveryMap.Row]?, profile: CheckedProfile)
         -> [SectionFinding]
     {
         findings(runbook: runbook, map: map, profile: profile, only: nil)

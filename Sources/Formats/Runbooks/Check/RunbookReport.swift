@@ -1,9 +1,9 @@
 import Foundation
 
 /// Findings as text for a terminal, or as JSON.
-@_documentation(visibility: internal) public enum RunbookReport {
+package enum RunbookReport {
     /// Each section's steps, what is not run and the findings, and the count at the end.
-    public static func text(_ findings: [SectionFinding]) -> String {
+    package static func text(_ findings: [SectionFinding]) -> String {
         let sections = findings.filter { $0.part != .settings }
         let drillable = sections.filter(\.isDrillable)
         let partial = drillable.count(where: \.isPartial)
@@ -16,7 +16,7 @@ import Foundation
     }
 
     /// One object with `sections`, and with `notChecked`, the sentences about what could not be checked.
-    public static func json(_ findings: [SectionFinding], notChecked: [String]) throws -> String {
+    package static func json(_ findings: [SectionFinding], notChecked: [String]) throws -> String {
         func orNull(_ text: String?) -> Any { text ?? NSNull() }
         let sections = findings.map { section -> [String: Any] in
             [

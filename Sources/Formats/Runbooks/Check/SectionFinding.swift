@@ -1,5 +1,5 @@
 /// Whether one section can be drilled, and if not, why.
-@_documentation(visibility: internal) public struct SectionFinding: Sendable, Hashable {
+package struct SectionFinding: Sendable, Hashable {
     /// What the findings are about.
     enum Part: Sendable {
         case section
@@ -12,15 +12,15 @@
     }
 
     /// The file that `line` refers to: the runbook, or the map if the runbook has no such section.
-    public let file: String
+    package let file: String
     /// The section's title.
-    public let title: String
+    package let title: String
     /// The heading's line, or the map row's.
-    public let line: Int
+    package let line: Int
     /// The drills that play it, according to the map.
-    public let drills: [String]
+    package let drills: [String]
     /// All that was found, by line, notes included.
-    public package(set) var findings: [RunbookFinding]
+    package var findings: [RunbookFinding]
     var part = Part.section
     /// The names of the cases, if their steps differ.
     var cases: [String] = []
@@ -37,7 +37,7 @@
     var accepted: [Int: Set<RunbookFinding.Kind>] = [:]
 
     /// The steps that any case plays.
-    public var steps: [Step] {
+    package var steps: [Step] {
         guard runs.count > 1 else { return runs.first ?? [] }
         var seen: Set<Step> = []
         return runs.joined().filter { seen.insert($0).inserted }.sorted {
@@ -49,10 +49,10 @@
     private func rank(_ line: Int) -> (Int, Int) { (order.firstIndex { $0.contains(line) } ?? 0, line) }
 
     /// How many steps it has.
-    public var stepCount: Int { steps.count }
+    package var stepCount: Int { steps.count }
 
     /// Everything that keeps it from being drilled, by line.
-    public var reasons: [RunbookProblem] { problems { !$0.isNote } }
+    package var reasons: [RunbookProblem] { problems { !$0.isNote } }
 
     /// The findings that match `isMeant`, as problems with the file's name.
     package func problems(where isMeant: (RunbookFinding) -> Bool) -> [RunbookProblem] {
@@ -60,7 +60,7 @@
     }
 
     /// Whether it has steps, and nothing keeps them from being drilled.
-    public var isDrillable: Bool { reasons.isEmpty && stepCount > 0 }
+    package var isDrillable: Bool { reasons.isEmpty && stepCount > 0 }
 
     /// Whether a drill skips something between two steps that it plays, and so tests only a part of the section.
     package var isPartial: Bool {

@@ -1,10 +1,10 @@
 /// Writes the manifest lines that would resolve a check's findings.
-@_documentation(visibility: internal) public enum Suggestions {
+package enum Suggestions {
     /// A `runbook:` mapping with words in capitals to fill in.
     ///
     /// A line is commented out if it only resolves a note, skips a command whose program is missing, or turns off the
     /// recovery itself.
-    public static func yaml(for sections: [SectionFinding], of runbook: Runbook) -> String {
+    package static func yaml(for sections: [SectionFinding], of runbook: Runbook) -> String {
         var seen: Set<String> = []
         var groups: [String: [String]] = [:]
         let findings = sections.flatMap { section in section.findings.map { (section, $0) } }

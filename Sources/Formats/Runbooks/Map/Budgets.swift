@@ -1,12 +1,12 @@
 /// How long a recovery may take.
-@_documentation(visibility: internal) public struct RecoveryBudget: Sendable, Hashable {
+package struct RecoveryBudget: Sendable, Hashable {
     /// As written in the map, for example "10 min".
-    public let text: String
+    package let text: String
     /// The same in seconds; more than 0.
-    public let seconds: Double
+    package let seconds: Double
 
     /// Reads "90 s", "10 min" or "2 h"; nil for anything else.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         let text = text.whitespaceNormalised
         guard let seconds = Self.seconds(text), seconds > 0 else { return nil }
         self.text = text
@@ -30,9 +30,9 @@
 }
 
 /// How much may be lost.
-@_documentation(visibility: internal) public struct LossBudget: Codable, Sendable, Hashable {
+package struct LossBudget: Codable, Sendable, Hashable {
     /// What the loss is counted in.
-    public enum Measure: Codable, Sendable, Hashable {
+    package enum Measure: Codable, Sendable, Hashable {
         /// At most this many acknowledged writes.
         case writes(Int)
         /// At most the acknowledged writes of this many seconds before the fault.
@@ -40,12 +40,12 @@
     }
 
     /// As written in the map, for example "0 writes".
-    public let text: String
+    package let text: String
     /// The same, parsed.
-    public let measure: Measure
+    package let measure: Measure
 
     /// Reads "0 writes" or a time as `RecoveryBudget` does; nil for anything else.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         let text = text.whitespaceNormalised
         self.text = text
         let parts = text.split(separator: " ")

@@ -1,6 +1,6 @@
 /// A kind of change, by which the promotion gate decides which drills must have passed.
-@_documentation(visibility: internal)
-public enum ChangeClass: String, Sendable, Hashable, Codable, CaseIterable {
+
+package enum ChangeClass: String, Sendable, Hashable, Codable, CaseIterable {
     /// Plays and inventory.
     case ansible
     /// Vault policies, configuration and versions.

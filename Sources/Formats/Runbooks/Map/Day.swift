@@ -1,26 +1,26 @@
-public import Foundation
+package import Foundation
 
 /// A day of the calendar in UTC, written as in ISO 8601: `2027-01-31`.
-@_documentation(visibility: internal)
-public struct Day: Sendable, Hashable, Comparable, Decodable, CustomStringConvertible {
+
+package struct Day: Sendable, Hashable, Comparable, Decodable, CustomStringConvertible {
     /// The ISO text, which sorts in calendar order.
-    public let description: String
+    package let description: String
 
     private static let style = Date.ISO8601FormatStyle().year().month().day()
 
     /// Reads `2027-01-31`; nil for any other form, and for a day that does not exist.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         guard let date = try? Self.style.parse(text), Self.style.format(date) == text else { return nil }
         description = text
     }
 
     /// The day of a moment.
-    public init(_ moment: Date) {
+    package init(_ moment: Date) {
         description = Self.style.format(moment)
     }
 
     /// Reads the ISO text; throws `DecodingError` for any other text.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         let text = try container.decode(String.self)
         guard let day = Day(text) else {
@@ -31,5 +31,5 @@ public struct Day: Sendable, Hashable, Comparable, Decodable, CustomStringConver
     }
 
     /// Whether the left day is the earlier one.
-    public static func < (left: Day, right: Day) -> Bool { left.description < right.description }
+    package static func < (left: Day, right: Day) -> Bool { left.description < right.description }
 }

@@ -1,7 +1,7 @@
 /// Whether a drill's last verdict in the map still holds for the present text of its section.
-@_documentation(visibility: internal) public struct DrillStanding: Sendable, Hashable {
+package struct DrillStanding: Sendable, Hashable {
     /// How the last verdict relates to the present text.
-    public enum State: Sendable, Hashable {
+    package enum State: Sendable, Hashable {
         /// The last verdict is for this text, and passed.
         case current
         /// The text was edited after the last verdict.
@@ -13,32 +13,32 @@
     }
 
     /// The drill's row.
-    public let row: RecoveryMap.Row
+    package let row: RecoveryMap.Row
     /// The section with its present text.
-    public let section: Section
+    package let section: Section
     /// The runbook's path, for messages.
-    public let path: String
+    package let path: String
 
     /// Whether the last verdict still holds.
-    public var state: State {
+    package var state: State {
         guard let digest = row.sectionSHA256, row.lastVerdict != nil else { return .neverDrilled }
         guard digest == section.sha256 else { return .edited }
         return row.lastVerdict == "passed" ? .current : .notPassed
     }
 
     /// Whether the section has to be drilled again before its text can be relied on.
-    public var isStale: Bool { state != .current }
+    package var isStale: Bool { state != .current }
 
     /// Whether the map's verdict takes precedence over another one.
     ///
     /// It does if it is for the section's present text, and the other one is older or for another text.
-    public func outweighs(text digest: String, at minute: String) -> Bool {
+    package func outweighs(text digest: String, at minute: String) -> Bool {
         guard row.sectionSHA256 == section.sha256, row.lastVerdict != nil else { return false }
         return digest != section.sha256 || minute < row.date ?? ""
     }
 
     /// Why it is stale, or that it is not, in a few words.
-    public var reason: String {
+    package var reason: String {
         let date = row.date.map { " on \($0)" } ?? ""
         return switch state {
         case .current: "passed\(date) with this text"

@@ -1,18 +1,18 @@
 /// Compares RECOVERY_MAP.md with the runbooks and the drills.
-@_documentation(visibility: internal) public struct MapCheck: Sendable {
+package struct MapCheck: Sendable {
     /// The map.
-    public let map: RecoveryMap
+    package let map: RecoveryMap
     /// The runbook of each profile; messages name it by its path.
-    public let runbooks: [String: Runbook]
+    package let runbooks: [String: Runbook]
     /// The cases that each drill declares, by the drill's name, where all profiles have the same.
-    public let drills: [String: [String]]
+    package let drills: [String: [String]]
     /// The cases of each drill, by profile and then by drill, if each profile has its own drills.
     private var drillsByProfile: [String: [String: [String]]] = [:]
     /// The day for which waivers are checked.
-    public let today: Day
+    package let today: Day
 
     /// Prepares a comparison.
-    public init(map: RecoveryMap, runbooks: [String: Runbook], drills: [String: [String]], today: Day) {
+    package init(map: RecoveryMap, runbooks: [String: Runbook], drills: [String: [String]], today: Day) {
         self.map = map
         self.runbooks = runbooks
         self.drills = drills
@@ -20,7 +20,7 @@
     }
 
     /// Prepares a comparison in which drills and cases belong to a profile.
-    public init(
+    package init(
         map: RecoveryMap, runbooks: [String: Runbook], drillsByProfile: [String: [String: [String]]],
         today: Day
     ) {
@@ -29,7 +29,7 @@
     }
 
     /// Everything that is wrong, the map's lines first, then each runbook's.
-    public func problems() -> [RunbookProblem] {
+    package func problems() -> [RunbookProblem] {
         let ofRows = map.rows.flatMap { sectionProblems(of: $0) + drillProblems(of: $0) }
         let ofWaivers = map.waivers.flatMap(problems(of:))
         let ofMap = (ofRows + ofWaivers).sorted { ($0.line ?? 0) < ($1.line ?? 0) }
@@ -38,7 +38,7 @@
     }
 
     /// Sections that no drill plays and no waiver excuses today.
-    public func uncovered() -> [RunbookProblem] {
+    package func uncovered() -> [RunbookProblem] {
         uncovered(excusedBy: map.waivers.filter { $0.until >= today })
     }
 
@@ -49,7 +49,7 @@
     }
 
     /// Whether each row's last verdict still holds; rows that do not name exactly one section are left out.
-    public func standings() -> [DrillStanding] {
+    package func standings() -> [DrillStanding] {
         map.rows.compactMap { row in
             guard let runbook = runbooks[row.profile],
                 let section = try? runbook.section(titled: row.section, drill: row.drill, case: nil)
@@ -79,7 +79,7 @@
     }
 
     /// What is wrong with the section that a row names; empty if exactly one section has that title.
-    public func sectionProblems(of row: RecoveryMap.Row) -> [RunbookProblem] {
+    package func sectionProblems(of row: RecoveryMap.Row) -> [RunbookProblem] {
         // The manifest may point the drill to other headings than the one that the map names.
         if let runbook = runbooks[row.profile],
             (try? runbook.section(titled: row.section, drill: row.drill, case: nil)) != nil

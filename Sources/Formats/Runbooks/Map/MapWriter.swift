@@ -1,17 +1,17 @@
 extension RecoveryMap {
     /// What `drillctl map update` writes into a row after drills: its last four columns, as they are in the file.
-    public struct Written: Sendable, Hashable {
+    package struct Written: Sendable, Hashable {
         /// The section's digest when it was drilled.
-        public let sectionSHA256: String
+        package let sectionSHA256: String
         /// The result.
-        public let verdict: String
+        package let verdict: String
         /// The minute in which the last case ended, in UTC, such as `2026-11-25T23:59Z`.
-        public let date: String
+        package let date: String
         /// The longest recovery of its cases; nil if one of them never recovered.
-        public let recovery: String?
+        package let recovery: String?
 
         /// Takes the four values; none may contain a line break or a bar.
-        public init(sectionSHA256: String, verdict: String, date: String, recovery: String?) {
+        package init(sectionSHA256: String, verdict: String, date: String, recovery: String?) {
             self.sectionSHA256 = sectionSHA256
             self.verdict = verdict
             self.date = date
@@ -27,7 +27,7 @@ extension RecoveryMap {
     ///   - text: the text that the map was read from, a byte order mark included.
     ///   - written: the new values, by the line of their row.
     /// - Throws: `RunbookError` if a row has no cell for a column, or if anything else would have changed.
-    public func text(_ text: String, writing written: [Int: Written]) throws(RunbookError) -> String {
+    package func text(_ text: String, writing written: [Int: Written]) throws(RunbookError) -> String {
         var lines = SourceText(text).lines
         for row in rows {
             guard let cells = written[row.line]?.cells else { continue }
@@ -59,7 +59,7 @@ extension RecoveryMap {
     }
 
     /// Whether two lines are the same row of this map, before and after `drillctl map update`.
-    public func differOnlyInWrittenColumns(_ before: String, _ after: String) -> Bool {
+    package func differOnlyInWrittenColumns(_ before: String, _ after: String) -> Bool {
         let one = TableLine(before).cells
         let other = TableLine(after).cells
         guard let places = rows.first?.writtenPlaces, rows.allSatisfy({ $0.writtenPlaces == places }),

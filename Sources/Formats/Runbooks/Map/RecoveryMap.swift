@@ -1,49 +1,49 @@
 /// RECOVERY_MAP.md: which drill plays which section, its budgets, and its last result.
-@_documentation(visibility: internal) public struct RecoveryMap: Sendable {
+package struct RecoveryMap: Sendable {
     /// One drill of one section in one profile.
-    public struct Row: Sendable, Hashable {
+    package struct Row: Sendable, Hashable {
         /// The map's file name, for messages.
-        public let file: String
+        package let file: String
         /// The row's line.
-        public let line: Int
+        package let line: Int
         /// The profile, a folder under `Fixtures/`, for example `lab`.
-        public let profile: String
+        package let profile: String
         /// The section's title, white space normalised.
-        public let section: String
+        package let section: String
         /// The suite that plays it, for example `VaultSeal`.
-        public let drill: String
+        package let drill: String
         /// The cases of the suite, in the map's order; at least one.
-        public let cases: [String]
+        package let cases: [String]
         /// The change classes that the drill covers; at least one.
-        public let changeClasses: [ChangeClass]
+        package let changeClasses: [ChangeClass]
         /// How long the recovery may take.
-        public let recoveryBudget: RecoveryBudget
+        package let recoveryBudget: RecoveryBudget
         /// How much may be lost.
-        public let lossBudget: LossBudget
+        package let lossBudget: LossBudget
         /// The section's digest when it was drilled last, 64 lower-case hex digits; nil before that.
-        public let sectionSHA256: String?
+        package let sectionSHA256: String?
         /// The last verdict, as written in the map; nil before the first.
-        public let lastVerdict: String?
+        package let lastVerdict: String?
         /// The date of the last verdict, as written in the map.
-        public let date: String?
+        package let date: String?
         /// The last recovery time, as written in the map.
-        public let recovery: String?
+        package let recovery: String?
         /// The positions of the four columns that `drillctl map update` writes, counted from 0, in the order of
         /// `Written`.
         let writtenPlaces: [Int]
     }
 
     /// The file's name for messages, for example `RECOVERY_MAP.md`.
-    public let name: String
+    package let name: String
     /// The path it was read from, or the name if it was made from a text.
-    public let path: String
+    package let path: String
     /// The rows of all its tables, in the order of their lines.
-    public let rows: [Row]
+    package let rows: [Row]
     /// The sections that are waived, in the order of their lines.
-    public let waivers: [Waiver]
+    package let waivers: [Waiver]
 
     /// Reads a map from a file; throws an error with everything that is wrong in it, by line.
-    public init(contentsOf path: String) throws(RunbookError) {
+    package init(contentsOf path: String) throws(RunbookError) {
         let name = path.split(separator: "/").last.map(String.init) ?? path
         try self.init(text: FileText.read(path), name: name, path: path)
     }
@@ -56,7 +56,7 @@
     /// - Throws: `RunbookError` for a missing or repeated column, an empty mandatory cell, an unknown change class, a
     ///   bad budget, digest or day, a second row for the same profile, section and drill, and a second waiver for the
     ///   same profile and section.
-    public init(text: String, name: String) throws(RunbookError) {
+    package init(text: String, name: String) throws(RunbookError) {
         try self.init(text: text, name: name, path: name)
     }
 
@@ -71,7 +71,7 @@
     ///
     /// - Throws: `RunbookError` if there is none, or if the drill plays several sections and `section` does not say
     ///   which.
-    public func row(profile: String, drill: String, section: String? = nil) throws(RunbookError) -> Row {
+    package func row(profile: String, drill: String, section: String? = nil) throws(RunbookError) -> Row {
         let found = rows(profile: profile).filter {
             $0.drill == drill && (section == nil || $0.section == section?.whitespaceNormalised)
         }
@@ -87,7 +87,7 @@
     }
 
     /// The rows of a profile, in the order of their lines.
-    public func rows(profile: String) -> [Row] {
+    package func rows(profile: String) -> [Row] {
         rows.filter { $0.profile == profile }
     }
 }

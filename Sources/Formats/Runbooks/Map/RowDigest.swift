@@ -5,7 +5,7 @@ extension RecoveryMap.Row {
     /// it.
     ///
     /// It is computed over `column: value` lines in the map's order, with lists separated as in the map.
-    public var sha256: String {
+    package var sha256: String {
         """
         profile: \(profile)
         section: \(section)

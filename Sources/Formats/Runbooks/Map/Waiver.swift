@@ -1,13 +1,13 @@
 extension RecoveryMap {
     /// A person's decision that a section needs no drill until a certain day.
-    public struct Waiver: Sendable, Hashable {
+    package struct Waiver: Sendable, Hashable {
         /// The row's line.
-        public let line: Int
+        package let line: Int
         /// The profile, a folder under `Fixtures/`.
-        public let profile: String
+        package let profile: String
         /// The section's title, white space normalised.
-        public let section: String
+        package let section: String
         /// The last day on which it is valid.
-        public let until: Day
+        package let until: Day
     }
 }

@@ -1,11 +1,11 @@
-public import StrictYAML
+package import StrictYAML
 
 /// The settings for a runbook: the `runbook:` mapping of a profile's manifest.
 ///
 /// With the default value a runbook is read and run as if there were no manifest.
-@_documentation(visibility: internal) public struct RunbookSettings: Sendable, Hashable {
+package struct RunbookSettings: Sendable, Hashable {
     /// Which parts of the text are steps.
-    public enum Reading: String, Sendable, CaseIterable {
+    package enum Reading: String, Sendable, CaseIterable {
         /// Only fences marked `sh`, `bash` or `shell`, exactly as written.
         case standard
         /// Whatever a person would type: other fences, indented blocks, lines after a prompt, logins.
@@ -13,7 +13,7 @@ public import StrictYAML
     }
 
     /// What a command's exit status means.
-    public enum Shell: String, Sendable, CaseIterable {
+    package enum Shell: String, Sendable, CaseIterable {
         /// As under `set -euo pipefail`: the first failure ends the section.
         case strict
         /// As at a terminal: statuses are shown, and only the lab's health and the ledger decide.
@@ -29,15 +29,15 @@ public import StrictYAML
     }
 
     /// The runbook's path, relative to the manifest's folder.
-    public var path = "CLUSTER_RECOVERY.md"
+    package var path = "CLUSTER_RECOVERY.md"
     /// Which parts of the text are steps.
-    public var reading = Reading.standard
+    package var reading = Reading.standard
     /// What a command's exit status means.
-    public var shell = Shell.strict
+    package var shell = Shell.strict
     /// The files and folders that steps may call, relative to the runbook's folder.
     ///
     /// A section's digest has their names only; whoever binds a verdict to a profile adds their contents.
-    public private(set) var files: [String] = []
+    package private(set) var files: [String] = []
     var watch: Duration?
     var played: [Played] = []
     var values: [PlaceholderValue] = []
@@ -54,10 +54,10 @@ public import StrictYAML
     package var lab = LabFacts()
 
     /// The settings of a profile that has none.
-    public init() {}
+    package init() {}
 
     /// Decodes the `runbook:` mapping; a plain text stands for its `path`.
-    public init(_ node: YAMLNode) throws(YAMLError) {
+    package init(_ node: YAMLNode) throws(YAMLError) {
         guard node.isMapping || node.isList || node.isNull else {
             path = try node.string()
             return
@@ -108,7 +108,7 @@ public import StrictYAML
     }
 
     /// The paths of `files`, relative to the manifest's folder as `path` is.
-    public var filesFromManifest: [String] {
+    package var filesFromManifest: [String] {
         let folder = path.lastIndex(of: "/").map { path[...$0] } ?? ""
         return files.map { folder + $0 }
     }

@@ -1,4 +1,4 @@
-public import ArgumentParser
+package import ArgumentParser
 import DrillManifest
 import Evidence
 import Foundation

@@ -1,12 +1,12 @@
-public import Evidence
-public import Machines
+package import Evidence
+package import Machines
 
 /// One case of profile `lab` as it runs, in terms of that lab's own faults and cases.
 ///
 /// Each method forwards to `CaseRun`, which drills any profile.
-@_documentation(visibility: internal) public actor Drill {
+package actor Drill {
     /// The lab that is broken and recovered.
-    public nonisolated let lab: Lab
+    package nonisolated let lab: Lab
     private let run: CaseRun
 
     private init(lab: Lab, run: CaseRun) {
@@ -15,7 +15,7 @@ public import Machines
     }
 
     /// Runs one case of a drill and writes its verdict, whatever happens on the way.
-    public static func run(
+    package static func run(
         _ plan: DrillPlan, on sandbox: Sandbox, draft: VerdictDraft,
         _ body: @Sendable (Drill) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
@@ -24,36 +24,36 @@ public import Machines
     }
 
     /// Brings the lab into the state in which the case begins, and checks that it is healthy.
-    public func steadyState(of one: ExperimentCase) async throws {
+    package func steadyState(of one: ExperimentCase) async throws {
         try await run.steadyState(of: lab.scenario(of: one))
     }
 
     /// Makes one real thing go wrong.
-    public func inject(_ fault: any Fault) async throws {
+    package func inject(_ fault: any Fault) async throws {
         try await run.inject(LabFault(fault: fault, lab: lab))
     }
 
     /// Confirms the fault from another place than the one where it was injected.
-    public func confirm() async throws { try await run.confirm() }
+    package func confirm() async throws { try await run.confirm() }
 
     /// Follows the section of the runbook to the letter.
-    public func followSection(of one: ExperimentCase) async throws {
+    package func followSection(of one: ExperimentCase) async throws {
         try await run.followSection(of: lab.scenario(of: one))
     }
 
     /// Leaves the recovery to a person instead of following the section.
-    public func leaveToAPerson(_ one: ExperimentCase) {
+    package func leaveToAPerson(_ one: ExperimentCase) {
         leftToAPerson = one
     }
 
     /// Waits until the lab is healthy again, redundancy included, and every store acknowledges again.
-    public func settle() async throws {
+    package func settle() async throws {
         await handOver()
         try await run.settle()
     }
 
     /// Reads every write back from every store and compares it with what was sent.
-    public func checkLedger() async throws {
+    package func checkLedger() async throws {
         await handOver()
         try await run.checkLedger()
     }

@@ -1,11 +1,11 @@
-public import Boundary
+package import Boundary
 import Ledger
 import Machines
-public import Operator
+package import Operator
 
 extension Lab: SystemUnderTest {
     /// Vault, the database, the app, the volume and Git.
-    public var stores: Stores {
+    package var stores: Stores {
         // On a slow host a push may take 60 s, or 120 s if it clones first. The next push begins 10 s later and may take
         // as long.
         var stores = Stores(clients: [], authority: "/safe/ca.pem", timeout: .seconds(250))
@@ -15,31 +15,31 @@ extension Lab: SystemUnderTest {
     }
 
     /// The operator's home, with the operator's part of the lab's secrets.
-    public func operatorRoot(isDrilled: Bool) throws -> OperatorRoot {
+    package func operatorRoot(isDrilled: Bool) throws -> OperatorRoot {
         try OperatorDesk(in: sandbox, isDrilled: isDrilled).root
     }
 
     /// Waits until every service is healthy, redundancy included.
-    public func becomesHealthy(within timeout: Duration) async throws -> [String: String] {
+    package func becomesHealthy(within timeout: Duration) async throws -> [String: String] {
         try await becomesWhole(within: timeout)
     }
 
     /// What a person can do at the machines.
-    public var manualSteps: ManualSteps { HumanHands(sandbox: sandbox).steps }
+    package var manualSteps: ManualSteps { HumanHands(sandbox: sandbox).steps }
 
     /// The state of Vault's nodes.
-    public func status() async -> String { await vault.survey().description }
+    package func status() async -> String { await vault.survey().description }
 
     /// Records the data and settings that no recovery may change.
-    public func baseline() async throws -> any Baseline { try await Standing(of: self) }
+    package func baseline() async throws -> any Baseline { try await Standing(of: self) }
 
     /// Does a manual step at the machines or at the off-site box.
-    public func perform(_ step: ManualAction) async throws -> ManualActionReport {
+    package func perform(_ step: ManualAction) async throws -> ManualActionReport {
         try await HumanHands(sandbox: sandbox).run(step)
     }
 
     /// The scenario of the experiment case of that name.
-    public func scenario(of one: DrillCase) throws -> Scenario {
+    package func scenario(of one: DrillCase) throws -> Scenario {
         guard let found = try Experiment.named(one.drill).cases.first(where: { $0.name == one.name }) else {
             throw DrillError("\(one.drill) has no case \"\(one.name)\"")
         }

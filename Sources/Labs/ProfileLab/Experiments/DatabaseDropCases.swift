@@ -1,6 +1,6 @@
 extension Experiment {
     /// A database, a table, a page or the server's whole folder is gone, and nothing else may be lost with it.
-    public static let databaseDrop = Experiment(
+    package static let databaseDrop = Experiment(
         name: "DatabaseDrop",
         breaks:
             "a database, a table, a page or the server's whole folder is gone, while clients write to all others",

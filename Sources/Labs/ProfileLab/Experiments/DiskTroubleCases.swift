@@ -1,6 +1,6 @@
 extension Experiment {
     /// A disk is full, read-only, slow or stuck, or has damaged its data, while its machine keeps running.
-    public static let diskTrouble = Experiment(
+    package static let diskTrouble = Experiment(
         name: "DiskTrouble",
         breaks:
             "a disk is full, read-only, slow or stuck, or has damaged what it held, while its machine runs on",

@@ -1,21 +1,21 @@
 import Foundation
 
 /// What a drill does, declared once for its suite and for the commands that explain it or run it by hand.
-@_documentation(visibility: internal) public struct Experiment: Sendable {
+package struct Experiment: Sendable {
     /// Its name: the suite's under `Drills/`, and the drill's in RECOVERY_MAP.md.
-    public let name: String
+    package let name: String
     /// What goes wrong, in one sentence.
-    public let breaks: String
+    package let breaks: String
     /// What makes it fail, in one sentence.
-    public let fails: String
+    package let fails: String
     /// How long one step of the section may take before it is cut off.
     var stepDeadline = Duration.seconds(400)
     /// The ways in which it goes wrong; each starts from a freshly restored lab.
-    public let cases: [ExperimentCase]
+    package let cases: [ExperimentCase]
 
     /// The cases that CASES names, separated by semicolons as in RECOVERY_MAP.md (`one; another`); all if it names
     /// none.
-    public var asked: [ExperimentCase] { asked(by: Settings.current.variables) }
+    package var asked: [ExperimentCase] { asked(by: Settings.current.variables) }
 
     func asked(by environment: [String: String]) -> [ExperimentCase] {
         let names = Self.names(environment["CASES"] ?? "")
@@ -25,7 +25,7 @@ import Foundation
     /// The drills that have any of the cases named in a text, which is written like `CASES`; all if it names none.
     ///
     /// - Throws: ``DrillError`` for a case that no drill has: a typo would otherwise be skipped silently.
-    public static func having(_ text: String) throws -> [Experiment] {
+    package static func having(_ text: String) throws -> [Experiment] {
         let names = names(text)
         for name in names where !all.contains(where: { $0.cases.contains { $0.name == name } }) {
             throw DrillError(
@@ -42,7 +42,7 @@ import Foundation
     }
 
     /// Every drill there is.
-    public static let all: [Experiment] = [
+    package static let all: [Experiment] = [
         vaultSeal, nodeKill, nodeLoss, powerCut, databaseDrop, storageCorruption, diskTrouble,
         totalLoss,
     ]
@@ -50,7 +50,7 @@ import Foundation
     /// The drill of a name.
     ///
     /// - Throws: ``DrillError`` with the names of those there are.
-    public static func named(_ name: String) throws -> Experiment {
+    package static func named(_ name: String) throws -> Experiment {
         guard let found = all.first(where: { $0.name.lowercased() == name.lowercased() }) else {
             throw DrillError(
                 "no drill is called \(name)",
@@ -62,7 +62,7 @@ import Foundation
     /// The first case whose name contains a text, ignoring case.
     ///
     /// - Throws: ``DrillError`` with the names of those there are.
-    public func one(matching text: String) throws -> ExperimentCase {
+    package func one(matching text: String) throws -> ExperimentCase {
         guard let found = cases.first(where: { $0.name.lowercased().contains(text.lowercased()) }) else {
             throw DrillError(
                 "\(name) has no case that matches \"\(text)\"",

@@ -1,31 +1,31 @@
 /// One way in which an experiment goes wrong.
-@_documentation(visibility: internal) public struct ExperimentCase: Sendable, CustomStringConvertible {
+package struct ExperimentCase: Sendable, CustomStringConvertible {
     /// Its name in verdicts and in RECOVERY_MAP.md.
-    public let name: String
+    package let name: String
     /// The machine that is made Vault's leader before the fault.
-    public internal(set) var leader = "pi1"
+    package internal(set) var leader = "pi1"
     /// What goes wrong.
-    public let fault: any Fault
+    package let fault: any Fault
     /// How long the clients write before the fault.
     ///
     /// If the fault may cost a store its last seconds of writes, the clients write for longer than that, so that a
     /// greater loss would show.
-    public var history = Duration.zero
+    package var history = Duration.zero
     /// Whether the off-site box copies the stores during the drill.
     ///
     /// Only cases that need it do so, because it costs the emulated machines time.
-    public internal(set) var isKeptOffsite = false
+    package internal(set) var isKeptOffsite = false
     /// What goes wrong once more while the section is followed; nil for most cases.
-    public var relapse: Relapse?
+    package var relapse: Relapse?
     /// What the section must say about a loss that nobody can recover; nil if it need not report any.
-    public var report: LossReport?
+    package var report: LossReport?
     /// How the lab heals by itself, in words; nil for most cases.
     ///
     /// The section is still followed and must find that out, and the lab must be whole, redundancy included.
-    public internal(set) var healsItself: String?
+    package internal(set) var healsItself: String?
 
     /// Its name, which Swift Testing shows for the test case.
-    public var description: String { name }
+    package var description: String { name }
 }
 
 extension Duration {
@@ -36,9 +36,9 @@ extension Duration {
 }
 
 /// A fault that strikes again in the middle of the recovery, after which the section is begun again.
-@_documentation(visibility: internal) public struct Relapse: Sendable {
+package struct Relapse: Sendable {
     /// Words of the last step that is done before the fault strikes again.
-    public let after: String
+    package let after: String
     /// What goes wrong.
-    public let fault: any Fault
+    package let fault: any Fault
 }

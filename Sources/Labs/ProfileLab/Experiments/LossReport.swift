@@ -1,11 +1,11 @@
 import Foundation
 
 /// What a section must report about writes that nobody can bring back: a section that hides a loss has failed.
-@_documentation(visibility: internal) public struct LossReport: Sendable {
+package struct LossReport: Sendable {
     /// Words that one of its steps must print.
-    public let words: String
+    package let words: String
     /// Whether more writes may be lost than RECOVERY_MAP.md allows, because a backup was already broken before the fault.
-    public let isBeyondTheMap: Bool
+    package let isBeyondTheMap: Bool
 
     /// The time of the last surviving commit, as the section's steps report it; nil if none does.
     ///

@@ -2,7 +2,7 @@ extension Experiment {
     /// One machine of three fails while clients write, and comes back.
     ///
     /// It loses power, its network cable is pulled, or it hangs.
-    public static let nodeKill = Experiment(
+    package static let nodeKill = Experiment(
         name: "NodeKill",
         breaks:
             "one machine fails while clients write: it loses power and with it data not yet written to disk, "

@@ -1,6 +1,6 @@
 extension Experiment {
     /// One machine of three is gone for good, and a blank one takes its place.
-    public static let nodeLoss = Experiment(
+    package static let nodeLoss = Experiment(
         name: "NodeLoss",
         breaks: "one machine is gone for good with its disk, while clients write; its replacement is blank",
         fails:

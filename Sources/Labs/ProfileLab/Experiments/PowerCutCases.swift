@@ -1,6 +1,6 @@
 extension Experiment {
     /// All three machines lose power while clients write.
-    public static let powerCut = Experiment(
+    package static let powerCut = Experiment(
         name: "PowerCut",
         breaks: "all machines lose power while clients write, and with it data not yet written to disk",
         fails: "anything does not come back, an acknowledged write is lost, or a step fails",

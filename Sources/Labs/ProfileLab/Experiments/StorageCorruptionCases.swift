@@ -1,6 +1,6 @@
 extension Experiment {
     /// A disk returns other bytes of the volume than were written to it, without an error.
-    public static let storageCorruption = Experiment(
+    package static let storageCorruption = Experiment(
         name: "StorageCorruption",
         breaks:
             "copies of the volume's files are damaged or gone on one machine's disk, or on two, behind GlusterFS's back",

@@ -1,6 +1,6 @@
 extension Experiment {
     /// All three machines are gone for good, and with them every backup that was kept on one of them.
-    public static let totalLoss = Experiment(
+    package static let totalLoss = Experiment(
         name: "TotalLoss",
         breaks:
             "all machines are gone for good with their disks, while clients write; what is left is off-site",

@@ -1,6 +1,6 @@
 extension Experiment {
     /// One or all nodes of Vault stop serving: somebody sealed them, their process ended, or their machine rebooted.
-    public static let vaultSeal = Experiment(
+    package static let vaultSeal = Experiment(
         name: "VaultSeal",
         breaks:
             "one or all nodes of Vault stop serving, because somebody sealed them, their process ended or "

@@ -1,4 +1,4 @@
-public import Ledger
+package import Ledger
 
 /// One real thing going wrong.
 ///
@@ -6,7 +6,7 @@ public import Ledger
 ///
 /// The exit status of an injection confirms nothing: ``confirm(in:)`` checks from another place than ``inject(into:)`` acts
 /// in. To add a fault, add one file here and one case in `Experiments/`.
-@_documentation(visibility: internal) public protocol Fault: Sendable {
+package protocol Fault: Sendable {
     /// What goes wrong, in a word or two, as verdicts record it.
     var kind: String { get }
     /// What it hits: a machine, or several.
@@ -43,14 +43,14 @@ public import Ledger
 
 extension Fault {
     /// By default, no store may lose a write.
-    public func concessions(in lab: Lab) -> [StoreKind: Double] { [:] }
+    package func concessions(in lab: Lab) -> [StoreKind: Double] { [:] }
 
     /// By default, no store has to keep working without the broken part.
-    public var survivors: Set<StoreKind> { [] }
+    package var survivors: Set<StoreKind> { [] }
 
     /// By default, no store has to keep working without help.
-    public var bystanders: Set<StoreKind> { [] }
+    package var bystanders: Set<StoreKind> { [] }
 
     /// By default, a fault needs no preparation.
-    public func prepare(_ lab: Lab) async throws {}
+    package func prepare(_ lab: Lab) async throws {}
 }

@@ -1,20 +1,20 @@
 import Evidence
 import Foundation
-public import Ledger
-public import Machines
+package import Ledger
+package import Machines
 
 /// What a trial measured: how fast the ledger's clients can write to a healthy lab, and how much they slow its app
 /// down.
-@_documentation(visibility: internal) public struct LoadTrial: Sendable {
+package struct LoadTrial: Sendable {
     /// How fast each store took its writes, by its name.
-    public let paces: [String: LedgerPace]
+    package let paces: [String: LedgerPace]
     /// How many seconds each health check of the app took, database and volume included, without the ledger's clients.
-    public let idle: [Double]
+    package let idle: [Double]
     /// The same with the clients writing.
-    public let loaded: [Double]
+    package let loaded: [Double]
 
     /// Runs the trial: as many health checks without clients as with them, while the clients write for `duration`.
-    public static func run(on sandbox: Sandbox, for duration: Duration) async throws -> LoadTrial {
+    package static func run(on sandbox: Sandbox, for duration: Duration) async throws -> LoadTrial {
         let lab = try Lab(sandbox)
         let journal = URL(filePath: "\(sandbox.folder)/trial.jsonl")
         let clients = try LedgerClients(

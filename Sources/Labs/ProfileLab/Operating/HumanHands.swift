@@ -1,8 +1,8 @@
-public import Machines
+package import Machines
 import Operator
 
 /// The manual actions that a person can take at the machines, such as switching one on.
-@_documentation(visibility: internal) public struct HumanHands: Sendable {
+package struct HumanHands: Sendable {
     private let sandbox: Sandbox
 
     var steps: ManualSteps {
@@ -13,7 +13,7 @@ import Operator
     }
 
     /// Creates the actions for the machines of a sandbox.
-    public init(sandbox: Sandbox) { self.sandbox = sandbox }
+    package init(sandbox: Sandbox) { self.sandbox = sandbox }
 
     @Sendable func run(_ action: ManualAction) async throws -> ManualActionReport {
         if let report = try await steps.perform(action) { return report }
@@ -26,18 +26,18 @@ import Operator
     }
 
     /// Switches a machine on, and waits until it has booted.
-    @Sendable public func switchOn(_ machine: String) async throws {
+    @Sendable package func switchOn(_ machine: String) async throws {
         try await steps.switchOn(machine)
     }
 
     /// Puts a machine's network cable back.
-    @Sendable public func plugIn(_ machine: String) async throws {
+    @Sendable package func plugIn(_ machine: String) async throws {
         try await sandbox.machine(machine).plugIn()
     }
 
     /// Replaces a machine with a blank one, gives it the operator's key, and notes the host key from its screen in the
     /// operator's safe.
-    @Sendable public func replace(_ machine: String) async throws {
+    @Sendable package func replace(_ machine: String) async throws {
         try await steps.replace(machine)
     }
 

@@ -2,17 +2,17 @@ import Boundary
 import Provisioning
 
 /// The files of a safe: which secrets are in them, and whether others could read them.
-@_documentation(visibility: internal) public struct SafeKeeping: Sendable {
+package struct SafeKeeping: Sendable {
     /// The safe's folder.
-    public let folder: String
+    package let folder: String
 
     /// The safe in a folder.
-    public init(folder: String) { self.folder = folder }
+    package init(folder: String) { self.folder = folder }
 
     /// Everything in it that is secret, by name: what ``Safe`` hands out, and the private keys.
     ///
     /// - Throws: ``DrillError`` or `BoundaryError` when it lacks a secret or one cannot be read.
-    public func secrets() throws -> [String: String] {
+    package func secrets() throws -> [String: String] {
         let store = SecretStore(folder: folder)
         guard !store.isOfAManifest, try store.names().contains("shares.json") else {
             return try store.secrets()
@@ -27,5 +27,5 @@ import Provisioning
     /// What others could read in it, in words; empty if files have mode 0600 and folders 0700, or if the safe is gone.
     ///
     /// - Throws: ``DrillError`` when the folder cannot be listed.
-    public func problems() throws -> [String] { try SecretStore(folder: folder).problems() }
+    package func problems() throws -> [String] { try SecretStore(folder: folder).problems() }
 }

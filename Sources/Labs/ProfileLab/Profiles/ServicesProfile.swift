@@ -1,12 +1,12 @@
 import Boundary
 import Evidence
 import Foundation
-public import Machines
+package import Machines
 
 /// Profile `lab`: the services run directly on the machines, configured by the profile's Ansible plays.
-@_documentation(visibility: internal) public struct ServicesProfile: LabProfile {
+package struct ServicesProfile: LabProfile {
     /// The machines to make, with their disks, host names and forwarded ports.
-    public internal(set) var plan: LabPlan
+    package internal(set) var plan: LabPlan
 
     /// Three machines, as in prod.
     static let machines = (1...3).map { number in
@@ -16,7 +16,7 @@ public import Machines
     }
 
     /// Creates the profile from its folder under `Fixtures/`.
-    public init(folder: ProfileFolder, architecture: Architecture = .host) {
+    package init(folder: ProfileFolder, architecture: Architecture = .host) {
         plan = LabPlan(
             profile: folder.name, folder: folder.path, architecture: architecture, machines: Self.machines,
             diskMB: 4096,
@@ -31,7 +31,7 @@ public import Machines
     /// The files and folders that determine how the machines are configured; if one changes, a new checkpoint is built.
     ///
     /// These are the plays, the inventory, Ansible's settings, the app, the guard, and the code in `Profiles`.
-    public var provisioningInputs: [String: String] {
+    package var provisioningInputs: [String: String] {
         let code = URL(filePath: plan.folder).appending(path: "../../Sources/Labs/ProfileLab").standardized
             .path
         var inputs = isInstalled ? [:] : ["code": "\(code)/Profiles"]
@@ -41,7 +41,7 @@ public import Machines
     }
 
     /// The package version if the program is installed, since there are then no sources to hash; otherwise empty.
-    public var provisioningSettings: String { isInstalled ? PackageVersion.number : "" }
+    package var provisioningSettings: String { isInstalled ? PackageVersion.number : "" }
 
     private var isInstalled: Bool { Installation.share.map { plan.folder.hasPrefix($0 + "/") } ?? false }
 
@@ -49,7 +49,7 @@ public import Machines
     ///
     /// - Throws: An error if the code in `Profiles` was edited after this program was built, because the lab would then be
     ///   cached as if the new code had built it.
-    public func provision(_ sandbox: Sandbox, progress: BringUp) async throws {
+    package func provision(_ sandbox: Sandbox, progress: BringUp) async throws {
         let checkout = URL(filePath: plan.folder).appending(path: "../..").standardized.path
         if let newer = BuildAge.own.newerSource(in: checkout, below: ["Sources/Labs/ProfileLab/Profiles"]) {
             throw DrillError("\(newer) is newer than this program", next: "run `make build`, then try again")
@@ -66,7 +66,7 @@ public import Machines
     /// Unseals Vault, makes the first machine its leader, and has the volume's standing files signed.
     ///
     /// An operator unseals Vault after every power-up too. Drills expect the leader on the first machine.
-    public func awaken(_ sandbox: Sandbox, progress: BringUp) async throws {
+    package func awaken(_ sandbox: Sandbox, progress: BringUp) async throws {
         let vault = try Vault(in: sandbox)
         try await vault.unsealAll(within: .seconds(120))
         try await vault.makeLeader(plan.machines[0].name, within: .seconds(120))
@@ -74,7 +74,7 @@ public import Machines
     }
 
     /// Gives the app access to Vault, on the machine that runs the app, and waits until the app is healthy.
-    public func handOver(_ sandbox: Sandbox) async throws {
+    package func handOver(_ sandbox: Sandbox) async throws {
         let app = try CanaryApp(in: sandbox)
         try await app.admit(on: plan.machines[0].name)
         try await app.becomesHealthy(within: .seconds(180))
@@ -83,7 +83,7 @@ public import Machines
     /// Waits until Vault is healthy on all machines and the app reaches the volume.
     ///
     /// The app reaches its database only after ``handOver(_:)``, which gives it access to Vault.
-    public func verifyHealthy(_ sandbox: Sandbox, deadline: Duration) async throws {
+    package func verifyHealthy(_ sandbox: Sandbox, deadline: Duration) async throws {
         async let vault: Survey = Vault(in: sandbox).becomesWhole(within: deadline)
         let app = try CanaryApp(in: sandbox)
         try await eventually("the app sees the volume", within: deadline, every: .guestPace) {

@@ -1,4 +1,4 @@
-public import Evidence
+package import Evidence
 import Machines
 
 /// What the machines have logged, which is gone with their sandbox.
@@ -6,7 +6,7 @@ extension Lab {
     /// The last lines that each machine has logged since its boot, in the order of the machines' names.
     ///
     /// It takes half a minute at most. A machine that is off or does not answer gets a note instead of its lines.
-    public func lastLogs() async -> [JournalEntry.Logged] { await sandbox.lastLogs(by: Self.lastLines) }
+    package func lastLogs() async -> [JournalEntry.Logged] { await sandbox.lastLogs(by: Self.lastLines) }
 
     /// Prints the end of the journal, then the warnings and errors of GlusterFS, which has files of its own.
     ///

@@ -1,20 +1,20 @@
 import Evidence
 import Foundation
 import Ledger
-public import Machines
+package import Machines
 
 /// A restored sandbox with its services: all that a fault or a drill knows of the lab.
-@_documentation(visibility: internal) public struct Lab: Sendable {
+package struct Lab: Sendable {
     /// The isolated sandbox with the lab's machines.
-    public let sandbox: Sandbox
+    package let sandbox: Sandbox
     /// The lab's Vault.
-    public let vault: Vault
+    package let vault: Vault
     /// The app, which uses all the other services.
     let app: CanaryApp
     let volume: Volume
     let database: Database
     /// The off-site box, for drills that need it.
-    public let offsite: Offsite
+    package let offsite: Offsite
 
     /// Prepares access to the services of a sandbox; nothing is sent to them yet.
     ///

@@ -11,9 +11,9 @@ import Synchronization
 ///
 /// It runs only in drills that need it (``ExperimentCase/isKeptOffsite``), because its visits cost the emulated
 /// machines time.
-@_documentation(visibility: internal) public final class Offsite: Sendable {
+package final class Offsite: Sendable {
     /// Its disk, which a person can take away and bring back.
-    public let disk: OffsiteDisk
+    package let disk: OffsiteDisk
     private let sandbox: Sandbox
     private let process = Mutex<NamespaceProcess?>(nil)
 

@@ -5,7 +5,7 @@ import Machines
 /// The disk of the off-site box.
 ///
 /// In the box, copies are written to it. Plugged into the operator's laptop, it can be read.
-@_documentation(visibility: internal) public struct OffsiteDisk: Sendable {
+package struct OffsiteDisk: Sendable {
     /// The disk's folder on the host while the disk is in the box.
     let place: String
     /// The folder on the host in which disks appear that are plugged into the laptop.
@@ -28,14 +28,14 @@ import Machines
     /// The box then has nothing to write to. Otherwise copies of a half-rebuilt lab would follow those that are needed.
     ///
     /// - Throws: ``DrillError`` if the box has no disk.
-    public func fetch() throws { try move(from: place, to: plugged) }
+    package func fetch() throws { try move(from: place, to: plugged) }
 
     /// Puts the disk back into the box, which then goes on copying.
     ///
     /// The box also gets the host keys that the operator knows now.
     ///
     /// - Throws: ``DrillError`` if the laptop has no disk.
-    public func takeBack() throws {
+    package func takeBack() throws {
         try tellBox()
         try move(from: plugged, to: place)
     }
@@ -43,7 +43,7 @@ import Machines
     /// Gives the box the host keys that the operator knows now, whether or not it runs in this drill.
     ///
     /// - Throws: `BoundaryError` if they cannot be read or written.
-    public func tellBox() throws {
+    package func tellBox() throws {
         try SharedPath(box).makeFolder()
         try KnownHosts(in: box).write(OperatorSafe(sandbox).knownHosts.lines())
     }

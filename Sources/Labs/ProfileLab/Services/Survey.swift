@@ -1,5 +1,5 @@
 /// What the nodes of Vault answer at one moment, each asked separately.
-@_documentation(visibility: internal) public struct Survey: Sendable, CustomStringConvertible {
+package struct Survey: Sendable, CustomStringConvertible {
     /// One node's answer.
     enum Node: Sendable, Equatable {
         /// It answers and is sealed.
@@ -54,7 +54,7 @@
     }
 
     /// All answers in one line, by node.
-    public var description: String {
+    package var description: String {
         nodes.sorted { $0.key < $1.key }.map { name, node in
             switch node {
             case .sealed: "\(name) sealed"

@@ -2,7 +2,7 @@ import Boundary
 import Machines
 
 /// The lab's Vault: a server on each machine, raft between them, sealed after every start.
-@_documentation(visibility: internal) public struct Vault: Sendable {
+package struct Vault: Sendable {
     /// The nodes by machine, in the plan's order.
     let nodes: [VaultNode]
     /// The sandbox's secrets.
@@ -33,7 +33,7 @@ import Machines
     }
 
     /// Asks all nodes at the same time.
-    public func survey() async -> Survey {
+    package func survey() async -> Survey {
         await withTaskGroup(of: (String, Survey.Node).self) { group in
             for node in nodes {
                 group.addTask { (node.name, await Survey.Node(asking: node)) }

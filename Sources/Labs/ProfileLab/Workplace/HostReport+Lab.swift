@@ -1,9 +1,9 @@
-public import HostDoctor
-public import Machines
+package import HostDoctor
+package import Machines
 
 extension HostReport {
     /// Checks this host for profile `lab`; it opens a namespace for a moment and changes nothing.
-    public static func look(cache: Cache, runs: RunFolders) async -> HostReport {
+    package static func look(cache: Cache, runs: RunFolders) async -> HostReport {
         // Outside a project, nothing needs the tools.
         let tools = (try? Checkout()).map { checkout in
             (try? checkout.tools(in: cache)).map { HostCheck.good("bao, vault", $0) }

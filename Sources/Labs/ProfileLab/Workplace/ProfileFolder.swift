@@ -1,23 +1,23 @@
 import Foundation
-public import Operator
-public import Runbooks
+package import Operator
+package import Runbooks
 
 /// One folder under `Fixtures/`: a profile's runbook, human, plays, inventory and parity manifest.
-@_documentation(visibility: internal) public struct ProfileFolder: Sendable {
+package struct ProfileFolder: Sendable {
     /// The profile's name.
-    public let name: String
+    package let name: String
     /// The folder on this host.
-    public let path: String
+    package let path: String
     /// The path of the runbook: the profile's own, or the one that CLUSTER_RECOVERY names.
-    public let runbookPath: String
+    package let runbookPath: String
 
     /// The profile that DRILL_PROFILE names, or else `lab`.
-    public static var chosen: String { Settings.current.profile ?? Checkout.defaultProfile }
+    package static var chosen: String { Settings.current.profile ?? Checkout.defaultProfile }
 
     /// Finds a profile in a checkout.
     ///
     /// - Throws: ``DrillError`` when there is no such profile, with the names of those there are.
-    public init(name: String, checkout: String) throws {
+    package init(name: String, checkout: String) throws {
         path = try Checkout(path: checkout).folder(ofProfile: name)
         self.name = name
         // If this file is missing, reading it fails. Falling back to the profile's own runbook would drill another text
@@ -26,13 +26,13 @@ public import Runbooks
     }
 
     /// The names of all profiles of a checkout, sorted.
-    public static func names(in checkout: String) -> [String] { Checkout(path: checkout).profileNames }
+    package static func names(in checkout: String) -> [String] { Checkout(path: checkout).profileNames }
 
     /// Reads the runbook.
-    public func runbook() throws -> Runbook { try Runbook(contentsOf: runbookPath) }
+    package func runbook() throws -> Runbook { try Runbook(contentsOf: runbookPath) }
 
     /// Reads the table of the simulated human.
-    public func human() throws -> HumanTable {
+    package func human() throws -> HumanTable {
         let file = "\(path)/human.yml"
         guard let data = FileManager.default.contents(atPath: file) else {
             throw DrillError(
@@ -42,6 +42,6 @@ public import Runbooks
     }
 
     /// What `<placeholders>` in the runbook stand for in this profile's sandbox.
-    public let bindings: [String: String] = Self.placeholders
+    package let bindings: [String: String] = Self.placeholders
     static let placeholders = ["first-node": "pi1", "database-node": "pi2"]
 }

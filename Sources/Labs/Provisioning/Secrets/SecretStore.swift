@@ -3,9 +3,9 @@ import Foundation
 import StrictYAML
 
 /// The folder in which a profile's plays leave keys, tokens and state: `/safe` inside a sandbox.
-@_documentation(visibility: internal) public struct SecretStore: Sendable {
+package struct SecretStore: Sendable {
     /// The folder on this host.
-    public let folder: String
+    package let folder: String
 
     /// Shorter values count as names or settings and not as secrets, because redacting them would garble the evidence.
     private static let shortestInAFile = 8
@@ -14,7 +14,7 @@ import StrictYAML
     private static let known = Memo<[(String, String)]>()
 
     /// The secret store in a folder.
-    public init(folder: String) { self.folder = folder }
+    package init(folder: String) { self.folder = folder }
 
     /// Whether the store belongs to a profile with a manifest; only such a store has the operator's `ssh` folder.
     package var isOfAManifest: Bool { HostFiles.isFolder("\(folder)/\(OperatorSide.ssh)") }
@@ -22,7 +22,7 @@ import StrictYAML
     /// Every secret in it, by name: a file's path with `-` for `/`, followed by the keys that lead to a value in it.
     ///
     /// - Throws: `BoundaryError` if a file is a link or cannot be read.
-    public func secrets() throws -> [String: String] {
+    package func secrets() throws -> [String: String] {
         var secrets: [String: String] = [:]
         for path in (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
         where !HostFiles.isFolder("\(folder)/\(path)") && !path.hasPrefix(ProgramList.prefix)

@@ -7,11 +7,11 @@ import Synchronization
 ///
 /// The requests of one client run one after the other on its own thread. A request that must not wait for others needs
 /// a client of its own.
-@_documentation(visibility: internal) public final class HTTPClient: Sendable {
+package final class HTTPClient: Sendable {
     /// The path of the Unix socket that every request goes through.
-    public let socket: String
+    package let socket: String
     /// Scheme, name and port, such as `https://pi1:8200`; the name is what the certificate is checked against.
-    public let base: String
+    package let base: String
     private let worker: WorkerThread
     private let transfer: CurlTransfer
     private let prod: ProdAddresses
@@ -59,7 +59,7 @@ import Synchronization
     ///   - headers: Header fields; they may hold tokens and appear in no error.
     ///   - deadline: For the whole exchange, waiting for earlier requests of this client included.
     /// - Throws: `HTTPError`, or `CancellationError` (within a second of the cancellation).
-    public func send(
+    package func send(
         _ method: String = "GET", _ path: String, headers: [String: String] = [:], body: [UInt8]? = nil,
         deadline: Duration = .seconds(10)
     ) async throws -> HTTPResponse {

@@ -1,9 +1,9 @@
 /// Why there is no answer.
 ///
 /// It names method and URL, never header fields, query or body, which may hold secrets.
-@_documentation(visibility: internal) public struct HTTPError: Error, Sendable, CustomStringConvertible {
+package struct HTTPError: Error, Sendable, CustomStringConvertible {
     /// The kinds of failure that a drill tells apart.
-    public enum Kind: String, Sendable {
+    package enum Kind: String, Sendable {
         /// Nothing listens on the socket.
         case refused
         /// No complete answer within the deadline.
@@ -21,20 +21,20 @@
     }
 
     /// Which kind of failure.
-    public var kind: Kind
+    package var kind: Kind
     /// Method and URL without query.
-    public var request: String
+    package var request: String
     /// The Unix socket's path.
-    public var socket: String
+    package var socket: String
     /// libcurl's own message, or what kept the request from being sent.
-    public var detail: String
+    package var detail: String
     /// Wall-clock seconds until it failed.
-    public var seconds: Double
+    package var seconds: Double
     /// The isolation rule that refused the request; nil for every kind but `walled`.
-    public var rule: WallRule?
+    package var rule: WallRule?
 
     /// The request, its socket, the kind of failure, the time it took and the reason, in one line.
-    public var description: String {
+    package var description: String {
         "\(request) over \(socket) \(kind.rawValue) after \(Duration.seconds(seconds).inWords): \(detail)"
             + (rule.map { "; \($0.explanation)" } ?? "")
     }

@@ -1,16 +1,16 @@
 /// What a server answered; any status is a response, not an error.
-@_documentation(visibility: internal) public struct HTTPResponse: Sendable {
+package struct HTTPResponse: Sendable {
     /// The status code, such as 200 or 503.
-    public var status: Int
+    package var status: Int
     /// The header fields by lower-case name; if a field is repeated, its last value.
-    public var headers: [String: String]
+    package var headers: [String: String]
     /// The body's bytes.
-    public var body: [UInt8]
+    package var body: [UInt8]
     /// Wall-clock seconds from the request to the end of the answer.
-    public var seconds: Double
+    package var seconds: Double
     /// Whether it went over the connection of an earlier request.
-    public var reusedConnection: Bool
+    package var reusedConnection: Bool
 
     /// The body as text; bytes that are no UTF-8 are replaced.
-    public var text: String { String(decoding: body, as: UTF8.self) }
+    package var text: String { String(decoding: body, as: UTF8.self) }
 }

@@ -4,9 +4,9 @@ package import Subprocess
 ///
 /// Inherited variables (KUBECONFIG, VAULT_ADDR, SSH_AUTH_SOCK, PG*, proxies) could lead a command to prod. So it gets
 /// only the five variables below and those that the caller states.
-@_documentation(visibility: internal) public enum CleanEnvironment {
+package enum CleanEnvironment {
     /// The variables that every command gets.
-    public static let base = [
+    package static let base = [
         "PATH": "/tools:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
         "HOME": "/tmp",
         "LANG": "C.UTF-8",
@@ -20,7 +20,7 @@ package import Subprocess
     ])
 
     /// The variables of ``base``, extended and overridden by `extra`.
-    public static func values(_ extra: [String: String] = [:]) -> [String: String] {
+    package static func values(_ extra: [String: String] = [:]) -> [String: String] {
         base.merging(extra) { $1 }
     }
 

@@ -1,23 +1,23 @@
 /// What a finished command left behind; a non-zero exit is a result, not an error.
-@_documentation(visibility: internal) public struct CommandResult: Sendable {
+package struct CommandResult: Sendable {
     /// The exit status, or 128 plus the signal's number when a signal ended it.
-    public var exit: Int32
+    package var exit: Int32
     /// Standard output, up to the output limit.
-    public var stdout: [UInt8]
+    package var stdout: [UInt8]
     /// Standard error, up to the output limit.
-    public var stderr: [UInt8]
+    package var stderr: [UInt8]
     /// Wall-clock seconds from start to end.
-    public var seconds: Double
+    package var seconds: Double
 
     /// Standard output as text; bytes that are no UTF-8 are replaced.
-    public var text: String { String(decoding: stdout, as: UTF8.self) }
+    package var text: String { String(decoding: stdout, as: UTF8.self) }
     /// Standard error as text; bytes that are no UTF-8 are replaced.
-    public var errorText: String { String(decoding: stderr, as: UTF8.self) }
+    package var errorText: String { String(decoding: stderr, as: UTF8.self) }
     /// Whether the exit status was 0.
-    public var succeeded: Bool { exit == 0 }
+    package var succeeded: Bool { exit == 0 }
 
     /// The last non-empty line it printed, standard error first: what an error message should quote.
-    public var lastWords: String { LastWords.of(errorText) ?? LastWords.of(text) ?? "nothing" }
+    package var lastWords: String { LastWords.of(errorText) ?? LastWords.of(text) ?? "nothing" }
 }
 
 /// What an error message should quote of what a program printed.

@@ -16,7 +16,7 @@ import Synchronization
 ///
 /// Each program leads its own process group. The whole group is killed at the deadline, or when the calling task is
 /// cancelled.
-@_documentation(visibility: internal) public enum HostCommand {
+package enum HostCommand {
     /// Runs a program of the host (image building, cache upkeep) to its end.
     ///
     /// - Parameters:
@@ -27,7 +27,7 @@ import Synchronization
     ///   - deadline: After this the whole process group is killed.
     ///   - outputLimit: Bytes kept of each of the two streams; the rest is read and thrown away.
     /// - Throws: `BoundaryError.notStarted`, `BoundaryError.deadline`, or `CancellationError`.
-    public static func run(
+    package static func run(
         _ command: [String], environment: [String: String] = [:], input: [UInt8]? = nil,
         deadline: Duration, outputLimit: Int = 1 << 20
     ) async throws -> CommandResult {

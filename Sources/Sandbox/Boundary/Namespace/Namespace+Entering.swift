@@ -3,7 +3,7 @@ extension Namespace {
     /// The host's argument list that runs a command in the operator's private root, in this namespace's network.
     ///
     /// It must be started with no descriptor but 0–2 open, e.g. by swift-subprocess.
-    public func operatorCommand(_ root: OperatorRoot, _ command: [String]) -> [String] {
+    package func operatorCommand(_ root: OperatorRoot, _ command: [String]) -> [String] {
         // No `-m`, because the sources of the operator's mounts are on the host. `--mount-proc` gives bwrap a /proc
         // with the sandbox's processes, for two reasons: bwrap looks up its child there by pid, and the kernel lets a
         // nested namespace mount a /proc only if it already sees one that nothing covers.

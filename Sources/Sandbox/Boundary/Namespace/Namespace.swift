@@ -14,11 +14,11 @@ import Synchronization
 /// This process holds the write end of a pipe, the lifeline, and a process inside reads from it. When the pipe closes,
 /// the namespace's first process exits and the kernel kills everything else inside. That also happens when this process
 /// dies by SIGKILL.
-@_documentation(visibility: internal) public final class Namespace: Sendable {
+package final class Namespace: Sendable {
     /// The layout it was opened with.
-    public let layout: NamespaceLayout
+    package let layout: NamespaceLayout
     /// The host's pid of the namespace's first process.
-    public let processID: Int32
+    package let processID: Int32
     let lifeline: Lifeline
     let etc: MadeEtc
     private let started = Mutex<[NamespaceProcess]>([])
@@ -36,7 +36,7 @@ import Synchronization
     ///
     /// - Throws: `BoundaryError.hostLacks` with the command that fixes the host, `.prodName` if a name would lead to prod,
     ///   or `.notOpened` with the startup script's last output.
-    public static func open(
+    package static func open(
         _ layout: NamespaceLayout, deadline: Duration = .seconds(120)
     ) async throws -> Namespace {
         try HostRequirements.check()
@@ -52,10 +52,10 @@ import Synchronization
     }
 
     /// Whether the first process still runs.
-    public var isOpen: Bool { lifeline.ending.status == nil }
+    package var isOpen: Bool { lifeline.ending.status == nil }
 
     /// Waits until the namespace and everything in it is gone, or the waiting task is cancelled.
-    public func waitUntilClosed() async { _ = await lifeline.ending.wait() }
+    package func waitUntilClosed() async { _ = await lifeline.ending.wait() }
 
     /// Closes the lifeline and waits until the kernel has killed everything inside.
     ///
@@ -64,7 +64,7 @@ import Synchronization
     ///
     /// - Returns: Whether all processes are gone; those left after 20 seconds are left to the reaper.
     @discardableResult
-    public func close() async -> Bool {
+    package func close() async -> Bool {
         let started = started.withLock(\.self)
         return await lifeline.cut {
             for process in started { process.thaw() }
@@ -81,7 +81,7 @@ import Synchronization
     ///   - outputLimit: Bytes kept of each of the two streams.
     /// - Throws: `BoundaryError.deadline` with the output so far, `.notStarted`, `.closed`, or
     ///   `CancellationError`.
-    public func run(
+    package func run(
         _ command: [String], environment: [String: String] = [:], input: [UInt8]? = nil,
         deadline: Duration, outputLimit: Int = 1 << 20
     ) async throws -> CommandResult {
@@ -96,7 +96,7 @@ import Synchronization
     /// Starts a long-lived process inside, whose output is appended to the host's file `log`.
     ///
     /// It returns once the process exists; wait for what it serves with `eventually`.
-    public func start(
+    package func start(
         _ command: [String], environment: [String: String] = [:], log: String
     ) async throws -> NamespaceProcess {
         try await start(command.first ?? "", entering(command), environment: environment, log: log)

@@ -14,11 +14,11 @@ import Subprocess
 /// A long-lived process inside a namespace (a machine, a disk server, a forward).
 ///
 /// It ends with `kill`, `terminate`, its namespace, or by itself; dropping this value does not end it.
-@_documentation(visibility: internal) public final class NamespaceProcess: Sendable {
+package final class NamespaceProcess: Sendable {
     /// The program's name, for messages.
-    public let name: String
+    package let name: String
     /// The host's pid of the `nsenter` that leads the process group.
-    public let processID: Int32
+    package let processID: Int32
     private let ending: Ending
     private let log: String
 
@@ -30,27 +30,27 @@ import Subprocess
     }
 
     /// The exit status once it has ended (128 plus the signal's number when a signal ended it), else nil.
-    public var exit: Int32? { ending.status }
+    package var exit: Int32? { ending.status }
 
     /// The last non-empty line of its log, for error messages; `nothing` if the log is empty or gone.
-    public var lastWords: String { HostFiles.text(log).flatMap(LastWords.of) ?? "nothing" }
+    package var lastWords: String { HostFiles.text(log).flatMap(LastWords.of) ?? "nothing" }
 
     /// The host's pid of the program itself, below `nsenter`; nil before it has started and after its end.
-    public var commandProcessID: Int32? {
+    package var commandProcessID: Int32? {
         exit == nil ? HostProcesses.children(of: processID).first : nil
     }
 
     /// Waits for its end and returns the status as in `exit`; nil when the waiting task is cancelled first.
-    public func waitForExit() async -> Int32? { await ending.wait() }
+    package func waitForExit() async -> Int32? { await ending.wait() }
 
     /// Stops the program until ``goOn()`` continues it or it is killed.
-    public func freeze() {
+    package func freeze() {
         guard let program = commandProcessID else { return }
         ProcessLeader.send(SIGSTOP, to: program)
     }
 
     /// Continues it after ``freeze()``.
-    public func goOn() {
+    package func goOn() {
         if let program = commandProcessID { ProcessLeader.send(SIGCONT, to: program) }
         thaw()
     }
@@ -64,7 +64,7 @@ import Subprocess
     /// Kills the process and its group, and waits until they are gone.
     ///
     /// It waits even when the calling task is cancelled, so that files, locks and sockets are released when it returns.
-    public func kill() async {
+    package func kill() async {
         guard exit == nil else { return }
         ProcessLeader.kill(processID)
         // A program that waits for a slow disk dies late. Its `nsenter` must live until then, or nobody may reap it
@@ -87,7 +87,7 @@ import Subprocess
     }
 
     /// Asks with SIGTERM, waits at most `grace`, then kills.
-    public func terminate(grace: Duration = .seconds(5)) async {
+    package func terminate(grace: Duration = .seconds(5)) async {
         guard exit == nil, let program = commandProcessID else { return await kill() }
         ProcessLeader.send(SIGTERM, to: program)
         if await !ending.wait(atMost: grace) { await kill() }

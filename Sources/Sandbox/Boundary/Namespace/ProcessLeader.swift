@@ -7,7 +7,7 @@ import Synchronization
 #endif
 
 /// Ends process groups in the order that leaves nothing behind.
-@_documentation(visibility: internal) public enum ProcessLeader {
+package enum ProcessLeader {
     /// Kills a running command by the pid of its group's leader.
     ///
     /// If the leader is an `nsenter`, only the program behind it is killed: `nsenter` then reaps the program and ends
@@ -15,7 +15,7 @@ import Synchronization
     /// reap it (in many containers it does not). A namespace cannot end before its last process is reaped.
     ///
     /// Use it on the pid of what was started from `Namespace.operatorCommand`, then wait for that pid.
-    public static func kill(_ processID: Int32) {
+    package static func kill(_ processID: Int32) {
         if let program = HostProcesses.children(of: processID).first, HostProcesses.isEntrance(processID) {
             send(SIGKILL, to: program)
             // `nsenter` stops when its program is stopped, and reaps nothing until it goes on.

@@ -1,14 +1,14 @@
 import Foundation
 
 /// Refuses an Ansible inventory that names prod, before any play runs.
-@_documentation(visibility: internal) public enum Inventory {
+package enum Inventory {
     /// Reads the inventory, a file or a folder with all below it, and throws when it holds a prod address.
     ///
     /// It searches the text, so group and host variables, comments and every spelling count. An address that a template
     /// puts together is not in the text: the guard finds it, in the play.
     ///
     /// - Throws: `BoundaryError.prodAddress` with file and line, or the error of reading it.
-    public static func check(path: String, prod: ProdAddresses) throws {
+    package static func check(path: String, prod: ProdAddresses) throws {
         for file in try files(path) {
             let text = String(decoding: try Data(contentsOf: URL(fileURLWithPath: file)), as: UTF8.self)
             if let finding = prod.finding(in: text) {

@@ -4,7 +4,7 @@ import Foundation
 ///
 /// This is a second barrier, since a sandbox has no route to them anyway. With it, a runbook or an inventory that names
 /// prod is refused with a line number, instead of failing in some step with "no route".
-@_documentation(visibility: internal) public struct ProdAddresses: Sendable {
+package struct ProdAddresses: Sendable {
     /// The networks that are prod's.
     let networks: [IPNetwork]
     /// Caches the result of ``address(in:)`` for each word, because most words of a runbook occur many times.
@@ -16,7 +16,7 @@ import Foundation
     }
 
     /// The lab's three nodes, 192.168.1.201–203.
-    public static let lab = ProdAddresses(networks: [IPNetwork(0xC0A8_01C9, 0xC0A8_01CB)])
+    package static let lab = ProdAddresses(networks: [IPNetwork(0xC0A8_01C9, 0xC0A8_01CB)])
 
     /// No addresses, so that the hostile suite can leave this rule out.
     package static let none = ProdAddresses(networks: [IPNetwork]())
@@ -34,7 +34,7 @@ import Foundation
     /// - IPv4 networks of 256 addresses or fewer that hold one
     ///
     /// An integer counts only as a whole word, so digests, versions and long numbers are not mistaken for addresses.
-    public func finding(in text: String) -> ProdFinding? {
+    package func finding(in text: String) -> ProdFinding? {
         for (number, line) in Self.lines(of: text) {
             for word in line.split(whereSeparator: \.isWhitespace) {
                 guard let address = address(in: word) else { continue }

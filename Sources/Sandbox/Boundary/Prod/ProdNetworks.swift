@@ -10,7 +10,7 @@ extension ProdAddresses {
     /// The lab's nodes and every network that the file in the profile's folder names; without the file, only the nodes.
     ///
     /// - Throws: `BoundaryError.badNetwork` with file and line, or the error of reading it.
-    public init(profile folder: String) throws {
+    package init(profile folder: String) throws {
         let path = folder + "/" + Self.fileName
         guard FileManager.default.fileExists(atPath: path) else {
             self = .lab
@@ -24,7 +24,7 @@ extension ProdAddresses {
     /// The lab's nodes and these networks or addresses, such as `203.0.113.0/24`.
     ///
     /// - Throws: ``InvalidNetwork`` for the first one that is no network, or one that prod cannot have.
-    public init(networks entries: [String]) throws {
+    package init(networks entries: [String]) throws {
         var networks = Self.lab.networks
         for entry in entries {
             do throws(NetworkProblem) {
@@ -85,14 +85,14 @@ extension ProdAddresses {
 }
 
 /// A text that names no network that could be prod's.
-@_documentation(visibility: internal) public struct InvalidNetwork: Error, CustomStringConvertible {
+package struct InvalidNetwork: Error, CustomStringConvertible {
     /// The text as it was given.
-    public let text: String
+    package let text: String
     /// What is wrong with it, as the rest of a sentence.
-    public let reason: String
+    package let reason: String
 
     /// The text and what is wrong with it.
-    public var description: String { "`\(text)` \(reason)" }
+    package var description: String { "`\(text)` \(reason)" }
 }
 
 /// Why a line names no network of prod.

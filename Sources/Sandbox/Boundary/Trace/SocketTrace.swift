@@ -4,28 +4,28 @@
 /// `setns`). Outside, only Unix sockets and netlink are allowed; netlink asks the kernel and sends nothing. io_uring is
 /// forbidden there, because a trace does not show what it opens. Only QEMU's programs may use it, to wait for files.
 /// Scripts/wall-trace.sh has the strace options that this needs.
-@_documentation(visibility: internal) public struct SocketTrace: Sendable {
+package struct SocketTrace: Sendable {
     /// A forbidden call outside every sandbox.
-    public struct ForbiddenCall: Sendable, Hashable, CustomStringConvertible {
+    package struct ForbiddenCall: Sendable, Hashable, CustomStringConvertible {
         /// The line of the trace.
-        public var line: Int
+        package var line: Int
         /// The thread, as the host numbers it.
-        public var thread: Int32
+        package var thread: Int32
         /// The program that it ran.
-        public var program: String
+        package var program: String
         /// The call with its address, as strace prints it.
-        public var call: String
+        package var call: String
 
         /// Line, process and call.
-        public var description: String { "line \(line): \(program) (\(thread)) called \(call)" }
+        package var description: String { "line \(line): \(program) (\(thread)) called \(call)" }
     }
 
     /// The forbidden calls, in order.
-    public let findings: [ForbiddenCall]
+    package let findings: [ForbiddenCall]
     /// How many sockets of any kind were opened outside the sandboxes.
-    public let outside: Int
+    package let outside: Int
     /// How many sockets were opened inside a sandbox.
-    public let behind: Int
+    package let behind: Int
 
     /// Judges a trace.
     ///
@@ -33,7 +33,7 @@
     ///   - trace: The text that `strace -f -y --pidns-translation -o` wrote.
     ///   - host: The host's network as `readlink /proc/self/ns/net` gives it.
     /// - Throws: ``TraceError`` when a line is none of strace's, or nothing was traced: it would prove nothing.
-    public init(_ trace: String, host: String) throws {
+    package init(_ trace: String, host: String) throws {
         let reading = try TraceReading(trace, host: host)
         var findings: [ForbiddenCall] = []
         var outside = 0
@@ -73,9 +73,9 @@
 }
 
 /// Why a trace proves nothing.
-@_documentation(visibility: internal) public struct TraceError: Error, CustomStringConvertible {
+package struct TraceError: Error, CustomStringConvertible {
     /// What is wrong, where, and what to do next.
-    public let description: String
+    package let description: String
 
     init(line: Int?, _ what: String) {
         description =

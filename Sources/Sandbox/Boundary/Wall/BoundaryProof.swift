@@ -1,17 +1,17 @@
 /// The checks of a sandbox's isolation, with which every run begins.
 ///
 /// If one of them fails, the run must not inject any fault.
-@_documentation(visibility: internal) public struct BoundaryProof: Sendable {
+package struct BoundaryProof: Sendable {
     /// One thing that was tried.
-    public struct Check: Sendable {
+    package struct Check: Sendable {
         /// From where the check ran and what it checked, such as `operator: routes`.
-        public var check: String
+        package var check: String
         /// Whether the isolation held.
-        public var ok: Bool
+        package var ok: Bool
         /// What was seen, for a person to read.
-        public var seen: String
+        package var seen: String
         /// Wall-clock seconds of the probe that it was part of.
-        public var seconds: Double
+        package var seconds: Double
 
         package init(check: String, ok: Bool, seen: String, seconds: Double) {
             self.check = check
@@ -22,7 +22,7 @@
     }
 
     /// All checks: from the sandbox, from the operator's root and from the harness.
-    public var checks: [Check]
+    package var checks: [Check]
 
     /// Checks the wall from inside the namespace, from the operator's root and from the harness.
     ///
@@ -30,7 +30,7 @@
     ///   - root: The operator's root, probed from within when given.
     ///   - prod: The addresses that are tried.
     /// - Throws: The error of a probe that could not be run, since nothing is proven then.
-    public static func prove(
+    package static func prove(
         _ namespace: Namespace, operator root: OperatorRoot? = nil, prod: ProdAddresses = .lab
     ) async throws -> BoundaryProof {
         let judge = WallJudge(hostAbstractSockets: WallJudge.abstractSocketsOfHost())

@@ -1,7 +1,7 @@
 import Foundation
 
 /// What the host must have so that it can hold a namespace, and how to fix what is missing.
-@_documentation(visibility: internal) public enum HostRequirements {
+package enum HostRequirements {
     private static let tools = [
         (Bubblewrap.path, "bubblewrap"), (Bubblewrap.nsenter, "util-linux"),
         (Bubblewrap.setpriv, "util-linux"), (Bubblewrap.unshare, "util-linux"), ("/usr/sbin/ip", "iproute2"),
@@ -25,7 +25,7 @@ import Foundation
     private static let bwrapProfile = "bwrap-userns-restrict"
 
     /// Throws `BoundaryError.hostLacks` for the first tool that is missing.
-    public static func check() throws {
+    package static func check() throws {
         #if os(Linux)
             guard HostFiles.isExecutable(Bubblewrap.keyless) else {
                 throw BoundaryError.hostLacks(

@@ -1,7 +1,7 @@
 /// The isolation rules in force: all of them, except when the hostile suite checks that it notices a missing one.
-@_documentation(visibility: internal) public struct Wall: Sendable {
+package struct Wall: Sendable {
     /// All rules, as used by everything but the hostile suite.
-    public static let whole = Wall(missing: [])
+    package static let whole = Wall(missing: [])
 
     private let missing: Set<WallRule>
     /// The host's file that every started command inherits open if the rule `descriptors` is missing.

@@ -1,7 +1,7 @@
 /// One rule of a sandbox's isolation; its raw value is the name that error messages quote.
 ///
 /// Tests/Swift/Boundary/Hostile/COUPLINGS.md has a row for each way to prod that a rule blocks.
-@_documentation(visibility: internal) public enum WallRule: String, Sendable, Codable, CaseIterable {
+package enum WallRule: String, Sendable, Codable, CaseIterable {
     /// The sandbox has its own network, whose only interfaces are loopback and its segment.
     case network = "no-route"
     /// Names come from a table made for the sandbox; no resolver outside is asked.
@@ -34,14 +34,14 @@
     case links = "no-links"
 
     /// The end of an error that the rule caused: which rule it was, and where to read about it.
-    public var explanation: String {
+    package var explanation: String {
         "refused by the isolation's rule \(rawValue) (docs/reference/isolation.md)"
     }
 }
 
 extension WallRule {
     /// The end of a message that quotes a program's own complaint, if the rule probably caused it.
-    public var hint: String {
+    package var hint: String {
         "this is caused by the isolation's rule \(rawValue) (docs/reference/isolation.md)"
     }
 
@@ -50,7 +50,7 @@ extension WallRule {
     /// The kernel and the C library enforce the rules, but their errors do not name them. For a step in a sandbox,
     /// `network`, `names`, `environment` and `terminal` are nearly always right; the others are guesses. If the text names a
     /// rule itself, that one is returned.
-    public static func named(by said: String) -> WallRule? {
+    package static func named(by said: String) -> WallRule? {
         if let match = said.firstMatch(of: /refused by the isolation's rule ([a-z-]+)/) {
             return WallRule(rawValue: String(match.1))
         }

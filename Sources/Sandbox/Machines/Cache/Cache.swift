@@ -1,22 +1,22 @@
 import Boundary
-public import Foundation
+package import Foundation
 
 /// Keeps what is too expensive to build twice: images, provisioned disks and checkpoints.
 ///
 /// Each entry is stored under the digest of its inputs and shared by all processes. One process at a time builds it, in
 /// a folder beside its final place, and then renames that folder. So no entry is ever half-written, and none changes
 /// afterwards.
-@_documentation(visibility: internal) public struct Cache: Sendable {
+package struct Cache: Sendable {
     /// Its folder, outside every checkout.
-    public let root: String
+    package let root: String
 
     /// How long the steps of earlier bring-ups took.
-    public var timings: Timings { Timings(folder: "\(root)/timings") }
+    package var timings: Timings { Timings(folder: "\(root)/timings") }
 
     /// The cache of this user: `$DRILL_CACHE`, or `~/.cache/recovery-drills`.
     ///
     /// - Throws: `MachineError` when the folder is not this user's alone: checkpoints hold keys and shares.
-    public static func standard(
+    package static func standard(
         environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> Cache {
         // `$HOME` comes first, as it does for `~` in a shell.

@@ -8,30 +8,30 @@ import Foundation
 /// contents, executable bits and link targets of all files below it. Other mode bits are ignored, since they depend on
 /// the umask of whoever checked the folder out. So are files that tools leave behind (`__pycache__`, an editor's
 /// `.site.yml.swp`).
-@_documentation(visibility: internal) public struct CacheKey: Sendable {
+package struct CacheKey: Sendable {
     private var inputs: [String: String] = [:]
 
     /// A key with no inputs yet.
-    public init() {}
+    package init() {}
 
     /// The digest of all inputs so far: SHA-256, as 64 hexadecimal digits.
-    public var digest: String {
+    package var digest: String {
         let lines = inputs.sorted { $0.key < $1.key }.map { "\($0.key.utf8.sha256) \($0.value)\n" }
         return lines.joined().utf8.sha256
     }
 
     /// Adds a text.
-    public mutating func add(_ name: String, string: String) {
+    package mutating func add(_ name: String, string: String) {
         inputs[name] = "string " + string.utf8.sha256
     }
 
     /// Adds the contents of a file.
-    public mutating func add(_ name: String, file path: String) throws {
+    package mutating func add(_ name: String, file path: String) throws {
         inputs[name] = "file " + (try FileDigest.sha256(of: path))
     }
 
     /// Adds everything in a folder, except the subfolder `excluded`.
-    public mutating func add(_ name: String, folder path: String, except excluded: String? = nil) throws {
+    package mutating func add(_ name: String, folder path: String, except excluded: String? = nil) throws {
         let files = try FolderWalk.files(in: path).filter { file in
             !Self.isLeftByATool(file.path) && !(excluded.map { file.path.hasPrefix("\($0)/") } ?? false)
         }
@@ -60,7 +60,7 @@ import Foundation
     }
 
     /// Adds the file or folder at the path.
-    public mutating func add(_ name: String, fileOrFolder path: String) throws {
+    package mutating func add(_ name: String, fileOrFolder path: String) throws {
         if HostFiles.isFolder(path) { try add(name, folder: path) } else { try add(name, file: path) }
     }
 }

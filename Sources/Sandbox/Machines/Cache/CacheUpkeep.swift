@@ -1,10 +1,10 @@
 import Boundary
-public import Foundation
+package import Foundation
 
 /// One thing in the cache that takes space.
-@_documentation(visibility: internal) public struct CacheListing: Sendable, Hashable {
+package struct CacheListing: Sendable, Hashable {
     /// What state it is in.
-    public enum State: String, Sendable {
+    package enum State: String, Sendable {
         /// Finished and not in use.
         case ready
         /// Used by a living process.
@@ -16,21 +16,21 @@ public import Foundation
     }
 
     /// What it is: `image`, `provisioned`, `checkpoint`.
-    public let kind: String
+    package let kind: String
     /// Its folder's name: the beginning of the digest of what went into it.
-    public let name: String
+    package let name: String
     /// Its state when it was looked at.
-    public let state: State
+    package let state: State
     /// The space that it takes on the disk, in bytes; holes in sparse files do not count.
-    public let bytes: Int64
+    package let bytes: Int64
     /// When it was last used or built.
-    public let lastUsed: Date
+    package let lastUsed: Date
     /// Its folder.
-    public let path: String
+    package let path: String
 }
 
 /// What to remove from the cache.
-@_documentation(visibility: internal) public enum CachePrune: Sendable {
+package enum CachePrune: Sendable {
     /// Everything that is not in use.
     case all
     /// What has not been used for this long.
@@ -41,7 +41,7 @@ public import Foundation
 
 extension Cache {
     /// Everything in the cache, most recently used first.
-    public func list() throws -> [CacheListing] {
+    package func list() throws -> [CacheListing] {
         try folders(of: root).flatMap { kind in
             try folders(of: "\(root)/\(kind)").compactMap { try listing(kind: kind, name: $0) }
         }.sorted { $0.lastUsed > $1.lastUsed }
@@ -62,7 +62,7 @@ extension Cache {
     /// Removes what the policy selects and what was left over, but nothing that is in use or being built.
     ///
     /// - Returns: What was removed.
-    public func prune(_ policy: CachePrune) async throws -> [CacheListing] {
+    package func prune(_ policy: CachePrune) async throws -> [CacheListing] {
         let listed = try list()
         var kept = listed.reduce(0) { $0 + $1.bytes }
         var removed: [CacheListing] = []

@@ -4,7 +4,7 @@ extension Cache {
     /// - Parameter deep: Whether to read the contents of all files (about 1.4 GB a second), not only of those whose
     ///   time has changed.
     /// - Returns: What is wrong with it; nil if nothing is.
-    public func damage(of item: CacheListing, deep: Bool) async throws -> String? {
+    package func damage(of item: CacheListing, deep: Bool) async throws -> String? {
         // The lock keeps others from pruning the entry during the check. An entry that was pruned since it was listed
         // does not count as damaged.
         let place = CachePlace(root: root, kind: item.kind, key: item.name)
@@ -20,7 +20,7 @@ extension Cache {
     ///
     /// - Returns: Whether the entry was set aside; false if it is in use, or was removed or rebuilt since it was
     ///   checked.
-    public func setAside(_ item: CacheListing, deep: Bool) async throws -> Bool {
+    package func setAside(_ item: CacheListing, deep: Bool) async throws -> Bool {
         let place = CachePlace(root: root, kind: item.kind, key: item.name)
         guard exists(place.folder), let lock = try FileLock.attempt(place.lock, .exclusive) else {
             return false

@@ -4,7 +4,7 @@ import Foundation
 /// How long each step took the last time it succeeded, kept across runs.
 ///
 /// Each step has a small file, which is replaced as a whole. So processes need no lock, and the last one to write wins.
-@_documentation(visibility: internal) public struct Timings: Sendable {
+package struct Timings: Sendable {
     private let folder: String
 
     init(folder: String) { self.folder = folder }

@@ -1,25 +1,25 @@
-public import Foundation
+package import Foundation
 
 /// A frozen, healthy, fully provisioned lab: the disks of all machines and, if the provider can freeze it, their
 /// memory.
 ///
 /// Its folder holds the machines in their provider's format, `safe/` and `checkpoint.json`. Nothing in it ever
 /// changes: sandboxes write to files of their own.
-@_documentation(visibility: internal) public struct Checkpoint: Sendable {
+package struct Checkpoint: Sendable {
     /// What `checkpoint.json` says.
-    public struct Description: Sendable, Codable {
+    package struct Description: Sendable, Codable {
         /// What the checkpoint can bring back.
-        public var strength: CheckpointStrength
+        package var strength: CheckpointStrength
         /// The provider that made it.
-        public var provider: String
+        package var provider: String
         /// The digests of what went into it: image, plays, checkpoint.
-        public var digests: [String: String]
+        package var digests: [String: String]
         /// When it was taken.
-        public var taken: Date
+        package var taken: Date
     }
 
     /// How and when it was made.
-    public let description: Description
+    package let description: Description
     /// The runtime that made the checkpoint; only it can restore the memory, even if another accelerator is chosen later.
     package let runtime: any Runtime
     /// The cache entries that the checkpoint's disks are layered on, apart from the image.
@@ -39,30 +39,30 @@ public import Foundation
     var stages: [CacheEntry] { below + [entry] }
 
     /// What its machines can do beyond running programs.
-    public var capabilities: Set<Capability> { runtime.provider.capabilities }
+    package var capabilities: Set<Capability> { runtime.provider.capabilities }
 
     /// What its machines cannot represent, in sentences.
-    public var limits: [String] { runtime.limits(ofCheckpointIn: entry.path) }
+    package var limits: [String] { runtime.limits(ofCheckpointIn: entry.path) }
 
     /// What runs the instructions of its virtual machines, and why; nil if its machines are containers.
-    public var virtualization: AcceleratorChoice? { runtime.acceleration }
+    package var virtualization: AcceleratorChoice? { runtime.acceleration }
 
     /// What runs the guests' instructions, and why.
     ///
     /// Containers run at the host's speed, so they count as `kvm` here. Evidence should record ``virtualization``.
-    public var acceleration: AcceleratorChoice {
+    package var acceleration: AcceleratorChoice {
         virtualization
             ?? AcceleratorChoice(
                 accelerator: .kvm, tried: [], reason: "containers need no accelerator", subject: "")
     }
 
     /// The folder with its secrets, of which each sandbox gets a copy.
-    public var safe: String { "\(entry.path)/safe" }
+    package var safe: String { "\(entry.path)/safe" }
 
     /// Compares every byte of the checkpoint, and of the entries below it, with the digests recorded at build time.
     ///
     /// - Throws: `MachineError` naming the first file that differs.
-    public func verify() async throws {
+    package func verify() async throws {
         for part in (runtime.image + stages).reversed() { try await part.verify(deep: true) }
     }
 

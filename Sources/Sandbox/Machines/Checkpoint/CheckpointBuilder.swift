@@ -5,9 +5,9 @@ import Foundation
 ///
 /// The provider builds in stages: the image, the machines after the profile's plays and, if it can freeze memory, the
 /// healthy lab. Each is cached under the digest of what went into it.
-@_documentation(visibility: internal) public struct CheckpointBuilder: Sendable {
+package struct CheckpointBuilder: Sendable {
     /// What makes the machines.
-    public let provider: any Provider
+    package let provider: any Provider
     package let profile: any LabProfile
     /// What blank machines have; nil if the profile builds its own image, by `image/build.sh` in its folder.
     package let image: DebianImage?
@@ -24,7 +24,7 @@ import Foundation
     /// Makes a builder for a profile; nothing is built until ``checkpoint()`` is called.
     ///
     /// Without an `image`, the profile builds its own, by `image/build.sh` in its folder; only QEMU boots such a one.
-    public init(
+    package init(
         profile: any LabProfile, provider: any Provider, image: DebianImage?, cache: Cache, runs: RunFolders,
         tools: String, programs: [String: String] = [:], progress: BringUp
     ) {
@@ -44,7 +44,7 @@ import Foundation
     ///
     /// Building takes minutes and reports its progress. Finding the checkpoint in the cache takes a fraction of
     /// a second.
-    public func checkpoint() async throws -> Checkpoint {
+    package func checkpoint() async throws -> Checkpoint {
         if let elsewhere = BuildKeeper.elsewhere {
             do {
                 return try await Cache.$onlyFinds.withValue(true) { try await provider.checkpoint(for: self) }
@@ -58,25 +58,25 @@ import Foundation
     /// A new sandbox of blank machines, which have the profile's image and nothing else.
     ///
     /// It returns once every machine runs commands.
-    public func bootBlank(purpose: String) async throws -> Sandbox {
+    package func bootBlank(purpose: String) async throws -> Sandbox {
         try await provider.bootBlank(for: self, purpose: purpose)
     }
 
     /// What a new lab would wait for on this host, in words; nil if there is room for it beside those that run or
     /// wait.
-    public func obstacle() async throws -> String? {
+    package func obstacle() async throws -> String? {
         try await Admission(runs: runs).obstacle(memoryMB: provider.memoryMB(of: plan), cores: 0)
     }
 
     /// How many sandboxes wait for their turn on this host; a new lab would come after them all.
-    public func waiting() async throws -> Int { try await Admission(runs: runs).waiting() }
+    package func waiting() async throws -> Int { try await Admission(runs: runs).waiting() }
 
     /// Whether the files that a checkpoint was built from are still the same.
     ///
     /// A drill may have waited for hours between finding its checkpoint and restoring it.
     ///
     /// - Throws: An error if one of these files cannot be read.
-    public func isCurrent(_ checkpoint: Checkpoint) throws -> Bool {
+    package func isCurrent(_ checkpoint: Checkpoint) throws -> Bool {
         try provider.isCurrent(checkpoint, for: self)
     }
 }

@@ -7,7 +7,7 @@ extension CheckpointBuilder {
     /// With memory, the machines continue from the moment of the checkpoint, with their clocks set to the host's. With
     /// disks alone, they boot, and the profile awakens the services. `clockOffset` lets a test make a fresh checkpoint
     /// look old.
-    public func restore(
+    package func restore(
         _ checkpoint: Checkpoint, purpose: String, use: SandboxUse = .drill,
         as strength: CheckpointStrength? = nil, clockOffset: Duration = .zero
     ) async throws -> Sandbox {

@@ -1,14 +1,14 @@
 import Foundation
 
 /// The processor of the guests: the host's own, or another one under emulation.
-@_documentation(visibility: internal) public enum Architecture: String, Sendable {
+package enum Architecture: String, Sendable {
     /// x86-64, named as Debian names it.
     case amd64
     /// 64-bit ARM, named as Debian names it.
     case arm64
 
     /// The processor of this host.
-    public static var host: Architecture {
+    package static var host: Architecture {
         #if arch(arm64)
             .arm64
         #else

@@ -1,15 +1,15 @@
 /// What every blank machine of a lab has: Debian with systemd, sshd, sudo and Python, and what is named here.
-@_documentation(visibility: internal) public struct DebianImage: Sendable, Hashable {
+package struct DebianImage: Sendable, Hashable {
     /// Debian's release, such as `bookworm`.
-    public var suite: String
+    package var suite: String
     /// Further packages, which are installed on every machine.
-    public var packages: [String]
+    package var packages: [String]
     /// The user who logs in by SSH and has sudo.
-    public var user: String
+    package var user: String
     /// A folder of the host whose top-level files go to `/usr/local/bin`, and whose folder `opt` goes to `/opt`.
     ///
     /// The cache key has only the path, not the contents, so changed programs need another folder.
-    public var programs: String?
+    package var programs: String?
     /// Whether the image also has ``stockPackages``, a default route, and its own index for apt in place of Debian's.
     package var isStockServer = false
     /// The packages that the image's own apt index offers; they are not installed yet.
@@ -30,7 +30,7 @@
     package static let mirrorList = "/etc/apt/debian.list.off"
 
     /// Describes an image; see the properties.
-    public init(suite: String, packages: [String], user: String, programs: String? = nil) {
+    package init(suite: String, packages: [String], user: String, programs: String? = nil) {
         self.suite = suite
         self.packages = packages
         self.user = user

@@ -1,33 +1,33 @@
 /// What the machines of a lab are made of: names, addresses, memory, disks and the ports a harness may ask for.
 ///
 /// A plan is data only. What runs on the machines is a profile's business (see ``LabProfile``).
-@_documentation(visibility: internal) public struct LabPlan: Sendable {
+package struct LabPlan: Sendable {
     /// The profile's name, which is also its folder's name under `Fixtures/`.
-    public var profile: String
+    package var profile: String
     /// The profile's folder on this host: runbook, plays, inventory, parity manifest, image recipe.
-    public var folder: String
+    package var folder: String
     /// The cache entry that ``folder`` is in, if it is a copy.
     package var folderEntry: CacheEntry?
     /// The host's folder with Ansible collections, mounted at `/collections` for plays that run in the sandbox's own root.
     package var collections: String?
     /// The processor that the guests are built for.
-    public var architecture: Architecture
+    package var architecture: Architecture
     /// The machines.
-    public var machines: [MachineSpec]
+    package var machines: [MachineSpec]
     /// The virtual size of each machine's disk in mebibytes.
-    public var diskMB: Int
+    package var diskMB: Int
     /// Further names with their addresses: machines' aliases, and addresses that move from one machine to another.
-    public var names: [String: String] = [:]
+    package var names: [String: String] = [:]
     /// Names such as `*.apps.lab`, with their addresses; only a resolver knows them.
     package var wildcards: [String: String] = [:]
     /// Whether the sandbox has a resolver at ``operatorAddress``, which machines and the operator's side ask.
     package var hasResolver = false
     /// Production's networks, such as `203.0.113.0/24`; if nil, those of `plays/prod-networks.txt` in the folder.
-    public var production: [String]?
+    package var production: [String]?
     /// The folder with the tools for the machines' image, if they are for another processor than the operator's.
-    public var guestTools: String?
+    package var guestTools: String?
     /// Whether the plays need machines with a kernel of their own, and so cannot run on containers first.
-    public var playsNeedVMs = false
+    package var playsNeedVMs = false
     /// Whether the machines have a default route, and report their planned memory and processors even as containers.
     package var hasStockServers = false
     /// Whether sshd on its stock servers has Debian's own settings.
@@ -39,10 +39,10 @@
     /// A folder that all machines share, and that does not depend on any one of them; only containers can have one.
     package var sharedFolder: String?
     /// The ports of machines that the harness reaches through a Unix socket.
-    public var forwards: [Forward]
+    package var forwards: [Forward]
 
     /// Makes a plan; see the properties.
-    public init(
+    package init(
         profile: String, folder: String, architecture: Architecture, machines: [MachineSpec], diskMB: Int,
         forwards: [Forward]
     ) {
@@ -55,7 +55,7 @@
     }
 
     /// The first three parts of every address on a sandbox's segment.
-    public static let subnet = "10.77.0"
+    package static let subnet = "10.77.0"
 
     /// The address of the operator's side, where the sandbox's own services listen too.
     package static let operatorAddress = "\(subnet).254"
@@ -64,13 +64,13 @@
     package static let gateway = "\(subnet).253"
 
     /// The memory that is kept for the host itself and the harness, and never given to sandboxes, in mebibytes.
-    public static let hostReserveMB = 1024
+    package static let hostReserveMB = 1024
 
     /// The memory that one sandbox of this plan takes at most, in mebibytes.
     package var memoryMB: Int { machines.reduce(0) { $0 + $1.memoryMB } }
 
     /// The address for each name, as in a hosts file: the machines and the further ``names``.
-    public var hosts: [String: String] {
+    package var hosts: [String: String] {
         machines.reduce(into: names) { $0[$1.name] = $1.address }
     }
 
@@ -83,20 +83,20 @@
 }
 
 /// One machine of a plan.
-@_documentation(visibility: internal) public struct MachineSpec: Sendable, Hashable {
+package struct MachineSpec: Sendable, Hashable {
     /// The machine's name, as prod knows it: pi1, pi2, pi3.
-    public let name: String
+    package let name: String
     /// Its IPv4 address on the sandbox's segment.
-    public let address: String
+    package let address: String
     /// Its Ethernet address.
-    public let hardwareAddress: String
+    package let hardwareAddress: String
     /// Its memory in mebibytes.
-    public let memoryMB: Int
+    package let memoryMB: Int
     /// The number of processors that the machine reports; a container still runs on all of the host's.
-    public var cpus = 1
+    package var cpus = 1
 
     /// Makes a machine's description; see the properties.
-    public init(name: String, address: String, hardwareAddress: String, memoryMB: Int) {
+    package init(name: String, address: String, hardwareAddress: String, memoryMB: Int) {
         self.name = name
         self.address = address
         self.hardwareAddress = hardwareAddress
@@ -105,14 +105,14 @@
 }
 
 /// A TCP port of a machine or of a floating address, which the harness reaches through a Unix socket.
-@_documentation(visibility: internal) public struct Forward: Sendable, Hashable {
+package struct Forward: Sendable, Hashable {
     /// The name of the machine or of the floating address.
-    public let machine: String
+    package let machine: String
     /// The port there.
-    public let port: Int
+    package let port: Int
 
     /// Makes a forward; see the properties.
-    public init(machine: String, port: Int) {
+    package init(machine: String, port: Int) {
         self.machine = machine
         self.port = port
     }

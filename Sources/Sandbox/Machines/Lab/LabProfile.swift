@@ -1,7 +1,7 @@
 /// Turns plain machines into a lab.
 ///
 /// `Machines` makes the computers. A profile configures them, starts their services and knows when they are healthy.
-@_documentation(visibility: internal) public protocol LabProfile: Sendable {
+package protocol LabProfile: Sendable {
     /// The machines to make.
     var plan: LabPlan { get }
 
@@ -31,5 +31,5 @@
 
 extension LabProfile {
     /// Empty by default: only files configure the machines.
-    public var provisioningSettings: String { "" }
+    package var provisioningSettings: String { "" }
 }

@@ -1,20 +1,20 @@
-public import Foundation
+package import Foundation
 import Synchronization
 
 /// What the owner of a sandbox says about it, in its lease file.
-@_documentation(visibility: internal) public struct LeaseRecord: Sendable, Codable {
+package struct LeaseRecord: Sendable, Codable {
     /// The sandbox's id.
-    public let id: String
+    package let id: String
     /// The process that owns the sandbox.
-    public let owner: ProcessIdentity
+    package let owner: ProcessIdentity
     /// When the sandbox was made.
-    public let started: Date
+    package let started: Date
     /// What the sandbox is for, in a few words, such as the drill's name.
-    public let purpose: String
+    package let purpose: String
     /// The profile that it was made from.
-    public let profile: String
+    package let profile: String
     /// The names of its machines; nil in the lease of an older version.
-    public internal(set) var machines: [String]?
+    package internal(set) var machines: [String]?
     /// The folder of the project that it belongs to; nil if it has none, and in the lease of an older version.
     package internal(set) var project: String?
 }

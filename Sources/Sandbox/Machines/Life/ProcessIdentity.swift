@@ -1,14 +1,14 @@
 import Foundation
 
 /// A process that cannot be mistaken for a later one with the same pid.
-@_documentation(visibility: internal) public struct ProcessIdentity: Sendable, Codable, Hashable {
+package struct ProcessIdentity: Sendable, Codable, Hashable {
     /// The process id as this host sees it.
-    public let pid: Int32
+    package let pid: Int32
     /// When it started, in clock ticks since the host booted (field 22 of `/proc/PID/stat`); 0 without /proc.
-    public let started: UInt64
+    package let started: UInt64
 
     /// The process that has this pid now; nil if there is none, or it is a zombie.
-    public init?(of pid: Int32) {
+    package init?(of pid: Int32) {
         #if os(Linux)
             guard let stat = FileManager.default.contents(atPath: "/proc/\(pid)/stat"),
                 let started = Self.started(stat: String(decoding: stat, as: UTF8.self))
@@ -22,10 +22,10 @@ import Foundation
     }
 
     /// This process.
-    public static var current: ProcessIdentity? { ProcessIdentity(of: getpid()) }
+    package static var current: ProcessIdentity? { ProcessIdentity(of: getpid()) }
 
     /// Whether this very process still lives.
-    public var isAlive: Bool { ProcessIdentity(of: pid) == self }
+    package var isAlive: Bool { ProcessIdentity(of: pid) == self }
 
     /// Kills it, if it is still the same process.
     func kill() {

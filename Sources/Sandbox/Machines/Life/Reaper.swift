@@ -2,18 +2,18 @@ import Boundary
 import Foundation
 
 /// Removes what sandboxes of dead processes left behind.
-@_documentation(visibility: internal) public struct Reaper: Sendable {
+package struct Reaper: Sendable {
     /// What one reaping did.
-    public struct Report: Sendable {
+    package struct Report: Sendable {
         /// What is known of each sandbox that was removed: its id and what it was for.
         var removed: [String] = []
         /// How many processes had outlived their sandbox's owner and were killed.
         var killed = 0
         /// What could not be removed, and why.
-        public internal(set) var left: [String] = []
+        package internal(set) var left: [String] = []
 
         /// A line for a person; nil if there was nothing to do.
-        public var message: String? {
+        package var message: String? {
             guard !removed.isEmpty || !left.isEmpty else { return nil }
             var parts: [String] = []
             if !removed.isEmpty {
@@ -29,10 +29,10 @@ import Foundation
     private let runs: RunFolders
 
     /// A reaper for the sandboxes of this host and user.
-    public init(runs: RunFolders) { self.runs = runs }
+    package init(runs: RunFolders) { self.runs = runs }
 
     /// Removes every sandbox whose owner no longer holds its lease; those of living owners are not touched.
-    public func reap() async throws -> Report {
+    package func reap() async throws -> Report {
         var report = Report()
         for id in runs.sandboxes {
             // If the lock is free, the owner is dead. It is held from here on, so two reapers never work on the same

@@ -1,19 +1,19 @@
 import Boundary
-public import Foundation
+package import Foundation
 
 /// The folder in which sandboxes live on this host: one folder for each, named by its id.
 ///
 /// It is `$DRILL_RUNS`, or `/var/tmp/drills-UID`. The default is not in `/tmp`, since sandboxes write whole disks, and
 /// `/tmp` is in memory on many hosts. Runs of several processes share the folder.
-@_documentation(visibility: internal) public struct RunFolders: Sendable {
+package struct RunFolders: Sendable {
     /// Its absolute path.
-    public let root: String
+    package let root: String
 
     /// Opens the folder, making it if there is none.
     ///
     /// - Throws: `MachineError` when the folder belongs to another user, is open to others, or is a
     ///   symbolic link.
-    public static func open(
+    package static func open(
         environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> RunFolders {
         let root = try PrivateFolder.open(
@@ -24,7 +24,7 @@ public import Foundation
     }
 
     /// The ids of all sandboxes that have a folder or a lease, living and dead.
-    public var sandboxes: [String] {
+    package var sandboxes: [String] {
         func names(_ folder: String) -> [String] {
             (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         }
@@ -33,16 +33,16 @@ public import Foundation
     }
 
     /// The folder of a sandbox.
-    public func folder(of id: String) -> String { "\(root)/\(id)" }
+    package func folder(of id: String) -> String { "\(root)/\(id)" }
 
     /// The part of a sandbox's folder that both the sandbox and the harness can write to; inside, it is `/sandbox`.
-    public static func shared(in folder: String) -> String { "\(folder)/shared" }
+    package static func shared(in folder: String) -> String { "\(folder)/shared" }
 
     /// What the owner of a sandbox wrote about it; nil if there is no such sandbox.
-    public func record(of id: String) -> LeaseRecord? { saved(LeaseRecord.self, at: leaseFile(of: id)) }
+    package func record(of id: String) -> LeaseRecord? { saved(LeaseRecord.self, at: leaseFile(of: id)) }
 
     /// Whether the owner of a sandbox is alive.
-    public func isHeld(_ id: String) -> Bool {
+    package func isHeld(_ id: String) -> Bool {
         guard exists(leaseFile(of: id)) else { return false }
         guard let free = try? FileLock.attempt(leaseFile(of: id), .shared) else {
             // The lock may also be held by a reaper, while it removes what a dead owner left.
@@ -55,7 +55,7 @@ public import Foundation
     /// Runs `body` unless a process that shares this folder is running one under the same name; nil if one is.
     ///
     /// - Throws: What `body` throws; `MachineError` if the lock file cannot be made.
-    public func alone<Value>(_ name: String, _ body: () async throws -> Value) async throws -> Value? {
+    package func alone<Value>(_ name: String, _ body: () async throws -> Value) async throws -> Value? {
         guard let lock = try FileLock.attempt("\(root)/\(name).lock", .exclusive) else { return nil }
         defer { lock.release() }
         return try await body()

@@ -1,5 +1,5 @@
 /// What runs the guests' instructions.
-@_documentation(visibility: internal) public enum Accelerator: String, Sendable, Codable {
+package enum Accelerator: String, Sendable, Codable {
     /// Linux's KVM.
     case kvm
     /// QEMU's own translation of every instruction (TCG).
@@ -7,13 +7,13 @@
 }
 
 /// Which accelerator was chosen for this host, and what was seen.
-@_documentation(visibility: internal) public struct AcceleratorChoice: Sendable, Codable {
+package struct AcceleratorChoice: Sendable, Codable {
     /// The accelerator that the machines run on.
-    public let accelerator: Accelerator
+    package let accelerator: Accelerator
     /// The accelerators that were tried with a guest kernel, or were found to be missing.
-    public let tried: [String]
+    package let tried: [String]
     /// The reason for the choice, such as what a guest kernel did under the faster accelerator.
-    public let reason: String
+    package let reason: String
     /// Identifies the host's current boot and QEMU's version; if either changes, the choice is made again.
     package let subject: String
 

@@ -4,9 +4,9 @@ import Boundary
 ///
 /// The description says what was tried, on which machine, for how long, what was last seen and what to do next. It
 /// contains neither a command's input nor an answer's contents, because both may hold secrets.
-@_documentation(visibility: internal) public struct ControlError: Error, CustomStringConvertible {
+package struct ControlError: Error, CustomStringConvertible {
     /// The kinds of failure a caller can tell apart.
-    public enum Kind: Sendable, Hashable {
+    package enum Kind: Sendable, Hashable {
         /// Nobody accepted the connection before the deadline.
         case unreachable
         /// The deadline passed without the answer or event.
@@ -20,7 +20,7 @@ import Boundary
     }
 
     /// What kind of failure it is.
-    public let kind: Kind
+    package let kind: Kind
     /// The other side of the connection, such as `QMP of pi1`.
     package let peer: String
     /// What was tried: `stop` or `guest-exec systemctl is-active openbao`.
@@ -42,12 +42,12 @@ import Boundary
     }
 
     /// Whether a started guest's agent did not answer in time.
-    public var guestDidNotComeUp: Bool {
+    package var guestDidNotComeUp: Bool {
         kind == .timedOut && operation.hasPrefix(Self.synchronising)
     }
 
     /// One line for a person.
-    public var description: String {
+    package var description: String {
         let what =
             switch kind {
             case .unreachable: "could not be reached"

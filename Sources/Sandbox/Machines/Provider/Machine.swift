@@ -5,7 +5,7 @@ import Foundation
 ///
 /// This is all that a fault or a service may ask of a machine, whichever provider made it. What needs a
 /// ``Capability`` that its provider lacks throws a ``MachineError``.
-public protocol Machine: Sendable {
+package protocol Machine: Sendable {
     /// The machine's name and addresses.
     var spec: MachineSpec { get }
 
@@ -114,7 +114,7 @@ extension Machine {
     }
 
     /// Shuts the machine down cleanly and boots it again, each within the deadline.
-    public func restart(deadline: Duration) async throws {
+    package func restart(deadline: Duration) async throws {
         try await shutDown(deadline: deadline)
         try await powerOn(deadline: deadline)
     }
@@ -138,25 +138,25 @@ extension Machine {
     }
 
     /// Freezes the machine, until ``resume()`` or until its power is cut.
-    public func pause() async throws { _ = try await holdStill() }
+    package func pause() async throws { _ = try await holdStill() }
 
     /// Lets the machine run on after ``pause()``.
-    public func resume() async { await goOn() }
+    package func resume() async { await goOn() }
 
     /// Cuts the machine's power and deletes its disk.
-    public func destroy() async throws { try await wreck() }
+    package func destroy() async throws { try await wreck() }
 
     /// What its console has shown since it was switched on; empty without ``Capability/console``.
-    public var console: String { get async { await screen } }
+    package var console: String { get async { await screen } }
 
     /// Cuts the power; all writes that were not flushed are lost.
-    public func cutPower() async throws { try await cutPower(keepingSome: nil) }
+    package func cutPower() async throws { try await cutPower(keepingSome: nil) }
 
     /// The machine's name.
-    public var name: String { spec.name }
+    package var name: String { spec.name }
 
     /// Runs a command without input under a deadline of twenty seconds.
-    public func run(_ command: String...) async throws -> GuestCommandResult {
+    package func run(_ command: String...) async throws -> GuestCommandResult {
         try await run(command, input: nil, deadline: .seconds(20))
     }
 }

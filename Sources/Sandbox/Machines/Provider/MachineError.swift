@@ -2,9 +2,9 @@ package import Basics
 import Foundation
 
 /// A machine or a sandbox that could not be made, started, frozen or reached.
-@_documentation(visibility: internal) public struct MachineError: Error, CustomStringConvertible {
+package struct MachineError: Error, CustomStringConvertible {
     /// What failed and where.
-    public let what: String
+    package let what: String
     /// What was last seen of it.
     package let lastSeen: String?
     /// What the operator can do next.
@@ -21,10 +21,10 @@ import Foundation
     package static let noDisk = "it has no disk any more"
 
     /// Whether the machine was wrecked.
-    public var isLostForGood: Bool { lastSeen == Self.noDisk }
+    package var isLostForGood: Bool { lastSeen == Self.noDisk }
 
     /// The error in one line.
-    public var description: String { explanation.sentence }
+    package var description: String { explanation.sentence }
 
     package static func isOff(_ machine: String) -> MachineError {
         MachineError("\(machine) is switched off", next: "switch it on first")

@@ -1,5 +1,5 @@
 /// How much of a running sandbox a provider can freeze and bring back.
-@_documentation(visibility: internal) public enum CheckpointStrength: String, Sendable, Codable {
+package enum CheckpointStrength: String, Sendable, Codable {
     /// Disks alone: a restore is a cold boot, after which the profile awakens its services.
     case disks
     /// Disks and memory: a restore continues from the moment of the checkpoint.
@@ -7,7 +7,7 @@
 }
 
 /// Something that a real machine has, and that not every provider's machines have.
-@_documentation(visibility: internal) public enum Capability: String, CaseIterable, Sendable {
+package enum Capability: String, CaseIterable, Sendable {
     /// A kernel of its own, which can mount block devices and load modules.
     case ownKernel = "own-kernel"
     /// A clock that can be set.
@@ -21,7 +21,7 @@
 /// One way to make machines, such as containers or QEMU.
 ///
 /// Hand it to a ``CheckpointBuilder``, which calls the methods that take a builder.
-@_documentation(visibility: internal) public protocol Provider: Sendable {
+package protocol Provider: Sendable {
     /// The provider's name, as manifests give it and verdicts record it.
     var name: String { get }
     /// What its machines can do beyond running programs.
@@ -46,19 +46,19 @@
 }
 
 /// One thing that a provider needs from the host, and what was seen of it.
-@_documentation(visibility: internal) public struct HostFinding: Sendable {
+package struct HostFinding: Sendable {
     /// What is needed, in a few words.
-    public let name: String
+    package let name: String
     /// What was seen.
-    public let seen: String
+    package let seen: String
     /// The command that provides it; nil if the host has it.
-    public let remedy: String?
+    package let remedy: String?
 
     /// Whether the host has it.
-    public var isMet: Bool { remedy == nil }
+    package var isMet: Bool { remedy == nil }
 
     /// Describes a finding; see the properties.
-    public init(_ name: String, seen: String, remedy: String? = nil) {
+    package init(_ name: String, seen: String, remedy: String? = nil) {
         self.name = name
         self.seen = seen
         self.remedy = remedy

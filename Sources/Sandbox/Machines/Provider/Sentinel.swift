@@ -3,7 +3,7 @@
 /// A program has flushed the first mark; the second is only in the disk's volatile cache. After a power cut the first
 /// must be on the disk, as POSIX `fsync` promises, and the second must not (SNIA, "Solid State Storage Performance
 /// Test", calls such a cache volatile).
-@_documentation(visibility: internal) public enum Sentinel {
+package enum Sentinel {
     /// The byte that fills the flushed mark, and the one that fills the unflushed mark.
     package static let flushedByte: UInt8 = 0xA1
     package static let unflushedByte: UInt8 = 0xB2
@@ -11,14 +11,14 @@
     package static let length = 4096
 
     /// What was found of the two marks on the disk of a machine that is off.
-    public struct Reading: Sendable, CustomStringConvertible {
+    package struct Reading: Sendable, CustomStringConvertible {
         /// Whether the flushed mark is there.
-        public let keptFlushed: Bool
+        package let keptFlushed: Bool
         /// Whether the unflushed mark is gone.
-        public let lostUnflushed: Bool
+        package let lostUnflushed: Bool
 
         /// How many of the other unflushed blocks were kept, and how many there were; nil for a power cut without a seed.
-        public package(set) var scattered: (kept: Int, of: Int)?
+        package var scattered: (kept: Int, of: Int)?
 
         package init(keptFlushed: Bool, lostUnflushed: Bool) {
             self.keptFlushed = keptFlushed
@@ -26,10 +26,10 @@
         }
 
         /// Whether it was a power cut, on a disk that does not lie about flushes.
-        public var isOfAPowerCut: Bool { keptFlushed && lostUnflushed }
+        package var isOfAPowerCut: Bool { keptFlushed && lostUnflushed }
 
         /// The reading in words.
-        public var description: String {
+        package var description: String {
             "flushed write \(keptFlushed ? "kept" : "lost"), unflushed write \(lostUnflushed ? "lost" : "kept")"
                 + (scattered.map { ", \($0.kept) of \($0.of) other unflushed blocks kept" } ?? "")
         }

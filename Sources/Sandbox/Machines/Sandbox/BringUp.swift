@@ -2,7 +2,7 @@ import Boundary
 import Synchronization
 
 /// Reports the progress of a bring-up: each step, how long it takes, and how long it took last time.
-@_documentation(visibility: internal) public final class BringUp: Sendable {
+package final class BringUp: Sendable {
     private let say: @Sendable (String) -> Void
     package let timings: Timings
     package let log: @Sendable (String) -> Void
@@ -10,7 +10,7 @@ import Synchronization
     private let pause: Duration
 
     /// Reports each line to `say`; the durations of earlier bring-ups are read from and kept in `timings`.
-    public init(timings: Timings, say: @escaping @Sendable (String) -> Void) {
+    package init(timings: Timings, say: @escaping @Sendable (String) -> Void) {
         self.timings = timings
         pause = .seconds(12)
         self.say = say
@@ -29,7 +29,7 @@ import Synchronization
     }
 
     /// Reports one line as it is.
-    public func note(_ line: String) { say(line) }
+    package func note(_ line: String) { say(line) }
 
     /// Reports a part of a step, such as a task of a play.
     package func detail(_ words: String) {
@@ -52,7 +52,7 @@ import Synchronization
     }
 
     /// Runs one step, and reports when it begins, from time to time while it runs, and how long it took.
-    public func step<Result: Sendable>(
+    package func step<Result: Sendable>(
         _ name: String, _ body: @Sendable () async throws -> Result
     ) async throws -> Result {
         let before = timings.last(name)

@@ -1,7 +1,7 @@
 import Boundary
 
 /// What a sandbox is for, as far as the host's cores are concerned.
-@_documentation(visibility: internal) public enum SandboxUse: Sendable {
+package enum SandboxUse: Sendable {
     /// A drill, which keeps its machines busy.
     case drill
     /// A lab to look around in, or one that is idle beside another.

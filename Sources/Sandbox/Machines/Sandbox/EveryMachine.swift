@@ -1,7 +1,7 @@
 /// All of a sandbox's machines at once.
 extension Sandbox {
     /// Calls `act` for the named machines, or for all, side by side; if one call fails, the others still finish.
-    public func everyMachine(
+    package func everyMachine(
         _ names: [String]? = nil, _ act: @escaping @Sendable (any Machine) async throws -> Void
     ) async throws {
         let chosen = try names.map { try $0.map(machine) } ?? Array(machines.values)
@@ -12,7 +12,7 @@ extension Sandbox {
     }
 
     /// Asks every machine, side by side, and returns the answers by the machines' names.
-    public func askEveryMachine<Answer: Sendable>(
+    package func askEveryMachine<Answer: Sendable>(
         _ ask: @escaping @Sendable (any Machine) async throws -> Answer
     ) async throws -> [String: Answer] {
         try await withThrowingTaskGroup(of: (String, Answer).self) { group in

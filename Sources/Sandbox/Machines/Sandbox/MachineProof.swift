@@ -1,4 +1,4 @@
-public import Boundary
+package import Boundary
 
 extension Sandbox {
     /// The checks that a `BoundaryProof` lacks: those of each container machine, and where default routes end.
@@ -6,7 +6,7 @@ extension Sandbox {
     /// VMs need no checks of their own, because QEMU runs in the namespace that the `BoundaryProof` checks.
     ///
     /// - Throws: The error of a probe that could not be run, since nothing is proven then.
-    public func proveMachines() async throws -> [BoundaryProof.Check] {
+    package func proveMachines() async throws -> [BoundaryProof.Check] {
         let checks = try await askEveryMachine {
             try await ($0 as? any SharedKernelMachine)?.isolationChecks() ?? []
         }

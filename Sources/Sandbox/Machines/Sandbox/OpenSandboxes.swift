@@ -2,7 +2,7 @@ import Boundary
 import Synchronization
 
 /// The sandboxes whose namespaces this process has open, so that all can be ended at once.
-@_documentation(visibility: internal) public enum OpenSandboxes {
+package enum OpenSandboxes {
     private static let open = Mutex<[String: @Sendable () async -> Void]>([:])
     private static let opening = Mutex<Set<String>>([])
     private static let closing = Mutex(false)
@@ -37,17 +37,17 @@ import Synchronization
     static var left: [String] { didNotEnd.withLock { $0.sorted() } }
 
     /// A message about the sandboxes that did not end; nil if there are none.
-    public static var leftovers: String? {
+    package static var leftovers: String? {
         guard !left.isEmpty else { return nil }
         return
             "\(left.joined(separator: ", ")) did not stop and still exists: run 'drillctl list', then 'drillctl reap'"
     }
 
     /// How many sandboxes are open.
-    public static var count: Int { open.withLock { $0.count } }
+    package static var count: Int { open.withLock { $0.count } }
 
     /// Whether all sandboxes are being ended; errors after that are a consequence of it.
-    public static var areClosing: Bool { closing.withLock(\.self) }
+    package static var areClosing: Bool { closing.withLock(\.self) }
 
     /// Refuses to begin another one while all are being ended.
     ///
@@ -57,7 +57,7 @@ import Synchronization
     /// Ends all sandboxes, including those that are still being opened, and lets no new one begin.
     ///
     /// Ctrl-C does this before the process exits.
-    public static func closeAll() async {
+    package static func closeAll() async {
         closing.withLock { $0 = true }
         let ended = await endAll()
         do {

@@ -1,28 +1,28 @@
-public import Boundary
+package import Boundary
 import Foundation
 import Synchronization
 
 /// An isolated lab: its namespace, its machines, their secret store, and its lease and slot on the host.
-public final class Sandbox: Sendable {
+package final class Sandbox: Sendable {
     /// A short name, unique on this host.
-    public let id: String
+    package let id: String
     /// The sandbox's folder on the host; only parts of it are visible inside.
-    public let folder: String
+    package let folder: String
     /// The part of the folder that processes inside can write to, as `/sandbox`; use it through ``SharedPath`` alone.
-    public var shared: String { site.shared }
+    package var shared: String { site.shared }
     /// The machines' plan.
-    public let plan: LabPlan
+    package let plan: LabPlan
     /// The namespace in which everything of the sandbox runs.
-    public let namespace: Namespace
+    package let namespace: Namespace
     /// Its machines by name.
-    public let machines: [String: any Machine]
+    package let machines: [String: any Machine]
     /// The provider that made the machines.
-    public let provider: any Provider
+    package let provider: any Provider
     package let site: Site
     /// What the profile runs for its machines, if anything.
     package let service: (any SiteService)?
     /// The host's folder with the operator's tools; inside the namespace it is `/tools`.
-    public let tools: String
+    package let tools: String
     /// What keeps its machines from filling the host's disk.
     package let diskWatch: DiskWatch
     private let watching: Task<Void, Never>
@@ -55,15 +55,15 @@ public final class Sandbox: Sendable {
     }
 
     /// The secret store: shares, tokens and keys, for the simulated operator alone (0700, its files 0600).
-    public var safe: String { "\(folder)/safe" }
+    package var safe: String { "\(folder)/safe" }
 
     /// The log file of a process of the sandbox.
-    public func log(_ name: String) -> String { site.log(name) }
+    package func log(_ name: String) -> String { site.log(name) }
 
     /// A machine by its name.
     ///
     /// - Throws: ``MachineError`` when the plan has no such machine.
-    public func machine(_ name: String) throws -> any Machine {
+    package func machine(_ name: String) throws -> any Machine {
         guard let machine = machines[name] else {
             throw MachineError(
                 "no machine is called \(name)",
@@ -73,14 +73,14 @@ public final class Sandbox: Sendable {
     }
 
     /// The host's path of the Unix socket that leads to a machine's port.
-    public func socket(of machine: String, port: Int) -> String {
+    package func socket(of machine: String, port: Int) -> String {
         "\(shared)/" + Forward(machine: machine, port: port).socket
     }
 
     /// Runs `body` on the sandbox and ends it afterwards, whatever the outcome.
     ///
     /// - Throws: What `body` throws; or a ``MachineError`` that names the full disk if there was one.
-    public nonisolated(nonsending) func closing<Value>(
+    package nonisolated(nonsending) func closing<Value>(
         after body: (Sandbox) async throws -> Value
     ) async throws -> Value {
         do {
@@ -97,7 +97,7 @@ public final class Sandbox: Sendable {
     /// Ends the sandbox: its processes, its folder and its claim.
     ///
     /// It runs in its own task, so that it also works for a test that exceeded its time, whose task is cancelled.
-    public func close() async {
+    package func close() async {
         if isVacated.load(ordering: .relaxed) { claim.slot?.release() } else { await end(claim) }
     }
 

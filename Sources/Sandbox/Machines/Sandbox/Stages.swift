@@ -3,9 +3,9 @@ import Synchronization
 /// Measures how long each stage of a bring-up takes.
 ///
 /// Each stage is timed where it runs. The times are kept only for a caller of ``collecting(_:)``.
-@_documentation(visibility: internal) public final class Stages: Sendable {
+package final class Stages: Sendable {
     /// The stages of a bring-up, in their order.
-    public enum Stage: String, Sendable, CaseIterable {
+    package enum Stage: String, Sendable, CaseIterable {
         /// Waiting for a slot of the host and taking the sandbox's folder.
         case claim
         /// The namespace with its bridge and taps.
@@ -36,7 +36,7 @@ import Synchronization
     /// Runs a bring-up and gives, beside its result, how long each stage took.
     ///
     /// Machines go through a stage side by side, so its time is that of the slowest machine.
-    public static func collecting<Value>(
+    package static func collecting<Value>(
         _ body: () async throws -> Value
     ) async rethrows -> (value: Value, stages: [Stage: Duration]) {
         let stages = Stages()

@@ -1,2 +1,0 @@
-// `SecretStore` was released as part of this module.
-@_exported public import Provisioning
