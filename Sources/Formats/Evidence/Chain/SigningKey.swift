@@ -1,4 +1,4 @@
-package import Foundation
+import Foundation
 
 /// The Ed25519 private key that signs evidence: a file that only its owner can read.
 package struct SigningKey: Sendable {
