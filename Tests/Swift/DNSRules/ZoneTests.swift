@@ -159,14 +159,11 @@ struct ZoneTests {
         #expect(review.passes && review.findings == [] && review.changes.count == lines.count)
     }
 
-    @Test func withoutStrictRulesARiskWarnsAndUnderAnOlderSchemaAFaultDoesToo() throws {
+    @Test func withoutStrictRulesARiskWarnsAndAFaultIsRefused() throws {
         var plan = ZonePlan()
         plan.rules.isStrict = false
         #expect(try plan.review(["mx": "@ MX 10 mx.exmaple.net"]).findings.map(\.result) == [.warning])
         #expect(try !plan.review(["mx": ""]).passes)
-        plan.rules.toleratesFaults = true
-        let review = try plan.review(["mail": ""])
-        #expect(review.passes && review.findings.contains { $0.kind == .fault })
     }
 
     @Test func anOldFaultWarnsAndMayBeRepaired() throws {

@@ -12,8 +12,6 @@ package struct PlanRules: Sendable {
     package var isStrict = false
     /// The DNS changes that are meant, such as `dns: MX example.org`.
     package var mayDiffer: [String] = []
-    /// Whether a zone that no longer works is only a warning, as under older schemas unless the rules are strict.
-    package var toleratesFaults = false
 
     /// Rules that protect nothing and allow no DNS change.
     package init() {}
@@ -50,8 +48,6 @@ package struct PlanRules: Sendable {
             changedRecords: zone?.changedRecords ?? [])
     }
 
-    private var refusesFaults: Bool { isStrict || !toleratesFaults }
-
     private func declarations(of entry: String) -> [String] {
         Declarations(patterns: mayDiffer).matching(entry)
     }
@@ -60,7 +56,7 @@ package struct PlanRules: Sendable {
         var judged = finding
         judged.result =
             switch finding.kind {
-            case .fault where refusesFaults: .refused
+            case .fault: .refused
             case .risk where !declarations(of: finding.entry).isEmpty: .declared
             case .risk where isStrict: .refused
             default: .warning

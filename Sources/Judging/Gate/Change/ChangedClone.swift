@@ -25,7 +25,7 @@ struct ChangedClone: Sendable {
         guard let name = namesByProfile.values.min() else {
             throw GateError(
                 "no profile in \(project.baseName) of \(project.repository.path) seeds \(changed.repository.path); "
-                    + "name it in a `git` step of `provision`, with `schema: 2`")
+                    + "name it in a `git` step of `provision`")
         }
         let pathPrefix = SeededClone.place(of: name) + "/"
         var outlines: [ProfileOutline] = []

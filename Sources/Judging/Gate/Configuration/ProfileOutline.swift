@@ -10,8 +10,6 @@ struct ProfileOutline: Sendable {
     let materials: ProfileMaterials
     /// The profile's cases, probes and stores; nil if it has no readable manifest.
     let checks: ManifestChecks?
-    /// The manifest's `schema`; nil if the profile has no readable manifest.
-    let version: ProfileManifest.Version?
     /// The path of the runbook, and the paths of the scripts and folders that the runbook's steps may use.
     private let runbookPaths: [String]
     /// If one of these files changes, all drills of the profile must run again.
@@ -28,15 +26,9 @@ struct ProfileOutline: Sendable {
         let files = LabFiles(of: materials, inProject: paths, links: links, reading: read)
         self.materials = materials
         checks = files.checks()
-        version = Self.schemaVersion(of: files.manifest)
         runbookPaths = Self.runbookFiles(namedIn: files.manifest).map(materials.plainPath)
         boundPaths = Set(files.binding().map(materials.path))
         judgingPaths = files.needingApproval(with: checks).map(materials.plainPath)
-    }
-
-    private static func schemaVersion(of manifest: YAMLNode?) -> ProfileManifest.Version? {
-        let schema = try? manifest?.anyMapping()["schema"]?.int(in: 1...Int.max)
-        return schema.flatMap(ProfileManifest.Version.init)
     }
 
     /// Returns the paths of the runbook and of the files that its steps may use, relative to the manifest's folder.

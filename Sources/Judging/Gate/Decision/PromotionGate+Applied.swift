@@ -78,18 +78,18 @@ extension PromotionGate {
     }
 
     /// Records what a person must approve in a case, and blocks the case until that is approved.
-    func addingApprovals(to drillCase: RequiredRun.Case, in profile: String) -> RequiredRun.Case {
+    func addingApprovals(to drillCase: RequiredRun.Case) -> RequiredRun.Case {
         guard let verdict = drillCase.countedVerdict, let change = verdict.change else { return drillCase }
         var result = drillCase
         result.toApprove = Self.allowedLosses(in: change, afterDrill: drillCase.changeCase.afterDrill)
         // Every case applies the same files. To report each file only once, look only at the ordinary `apply`.
         if drillCase.changeCase == .plain {
-            let gaps = unappliedFilesAndLeftoverJobs(of: verdict, in: profile)
-            result.toApprove += gaps.toApprove
+            // The lab has not tested a file that had no effect there.
+            result.toApprove += change.unappliedFiles.map { "\($0) could not be applied" }
+            result.toApprove += leftoverJobs(after: verdict)
             result.toApprove += (change.images ?? []).filter(\.isFromArchive).map {
                 "the image \($0.name) (\($0.after)) came from an archive, and was not built from these files"
             }
-            result.warnings += gaps.warnings
         }
         if !result.toApprove.isEmpty, !isOutcomeApproved {
             let message = "a person has to approve this: \(result.toApprove.joined(separator: "; "))"
@@ -103,18 +103,6 @@ extension PromotionGate {
         // Then approving a loss of sample data does not also approve a loss of real data.
         let suffix = afterDrill.map { " after \($0)" } ?? ""
         return change.mayDiffer.sorted().map { "`\($0)` may be lost or changed\(suffix)" }
-    }
-
-    private func unappliedFilesAndLeftoverJobs(of verdict: ProvenVerdict, in profile: String) -> (
-        toApprove: [String], warnings: [String]
-    ) {
-        // The lab has not tested a file that had no effect there, so a person must approve that file.
-        let untested = (verdict.change?.unappliedFiles ?? []).map { "\($0) could not be applied" }
-        let jobs = leftoverJobs(after: verdict)
-        let hasOldSchema = configuration.profiles[profile]?.version?.judgesChangesBySurvey == false
-        guard hasOldSchema else { return (toApprove: untested + jobs, warnings: []) }
-        // Under these milder rules, a person must approve only if those files have kept the change from passing.
-        return (toApprove: verdict.lacksOnlyUnappliedParts ? untested : [], warnings: jobs)
     }
 
     /// Deleting a task from a playbook does not remove the task's cron job from a running machine.

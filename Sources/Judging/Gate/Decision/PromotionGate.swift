@@ -187,7 +187,7 @@ struct PromotionGate: Sendable {
         let cases = isApply ? casesOfApply(in: profile, judgedBy: judgeCase) : [judgeCase(.plain)]
         return RequiredRun(
             profile: profile, drill: check, section: nil, classes: classes,
-            cases: cases.map { addingApprovals(to: $0, in: profile) })
+            cases: cases.map(addingApprovals))
     }
 
     /// Finds and judges the drills that the classes require, in the order of the map.

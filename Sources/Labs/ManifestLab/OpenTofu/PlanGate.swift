@@ -45,7 +45,7 @@ package struct PlanGate: GateComponent {
     )
         async throws
     {
-        var rules = rules(under: profile.manifest.version)
+        var rules = rules
         rules.mayDiffer = run.mayDiffer
         let testbed = try await profile.addingToolsForPlans(to: testbed, say: run.say)
         var reviews: [PlanReview] = []
@@ -66,12 +66,6 @@ package struct PlanGate: GateComponent {
             seen: unmatched.isEmpty
                 ? patterns.joined(separator: ", ")
                 : "no root has \(unmatched.joined(separator: ", ")), in its code or its state")
-    }
-
-    fileprivate func rules(under schema: ProfileManifest.Version) -> PlanRules {
-        var rules = rules
-        rules.toleratesFaults = !schema.judgesZones
-        return rules
     }
 
     private func record(_ plan: TofuPlan, of root: TofuRoot, by rules: PlanRules, in run: CheckRun)
@@ -114,6 +108,6 @@ extension ManifestProfile {
 
     /// The rules of its gate `Plan`; nil if it has none.
     package var planRules: PlanRules? {
-        (gateComponents["Plan"] as? PlanGate)?.rules(under: manifest.version)
+        (gateComponents["Plan"] as? PlanGate)?.rules
     }
 }
