@@ -1,4 +1,4 @@
-package import Foundation
+import Foundation
 
 extension Checkout {
     /// The profile to use when none is named or chosen.

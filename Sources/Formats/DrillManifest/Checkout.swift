@@ -1,4 +1,4 @@
-package import Foundation
+import Foundation
 
 /// The project that the drills run from: where its profiles and RECOVERY_MAP.md are.
 package struct Checkout: Sendable {

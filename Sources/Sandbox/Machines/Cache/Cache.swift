@@ -1,5 +1,5 @@
 import Boundary
-package import Foundation
+import Foundation
 
 /// Keeps what is too expensive to build twice: images, provisioned disks and checkpoints.
 ///

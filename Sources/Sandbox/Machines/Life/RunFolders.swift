@@ -1,5 +1,5 @@
 import Boundary
-package import Foundation
+import Foundation
 
 /// The folder in which sandboxes live on this host: one folder for each, named by its id.
 ///
