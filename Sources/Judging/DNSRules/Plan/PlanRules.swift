@@ -75,7 +75,7 @@ package struct PlanRules: Sendable {
 
     private func review(_ change: ResourceChange, within zone: ZoneChange?) -> PlanReview.ReviewedResource {
         let dns = DNSChange(change, zone: throwawayZone, within: zone)
-        let loss = dns?.record?.mail == .address && !refusesFaults ? nil : dns?.mailRefusal
+        let loss = dns?.mailRefusal
         let entry = loss == nil ? nil : dns?.entry
         let isDeclared = entry.map(declarations)?.isEmpty == false
         let reasons: [(PlanReview.Rule, String?)] = [
