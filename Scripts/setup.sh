@@ -105,9 +105,9 @@ wanted=(
 
 [ -z "$dist" ] || wanted+=(dpkg-dev)
 [ -z "$browser" ] || wanted+=(chromium)
-[ -z "$tests$quick_tests" ] || wanted+=(python3-venv)
+[ -z "$tests$quick_tests" ] || wanted+=(python3-venv faketime)
 [ -z "$tests" ] || wanted+=(
-    qemu-guest-agent python3-jsonschema faketime
+    qemu-guest-agent python3-jsonschema
     postgresql redis-tools etcd-server etcd-client sqlite3 iptables nftables acl attr ipset git-lfs rclone restic
 )
 # MariaDB's packages conflict with MySQL's, which GitHub's runners have.

@@ -13,7 +13,6 @@ SETTINGS = {
     "productionPaths": ["/lab/inventory", "/lab/inventory/hosts"],
     "inventory": "/lab/copy.yml",
     "configuration": "/lab/ansible.cfg",
-    "isStrict": True,
     "options": [],
 }
 CONFIGURE = r"printf '[defaults]\ninventory = %s\n' >ansible.cfg"
@@ -53,10 +52,9 @@ def test_an_inventory_that_only_the_sandbox_supplies_gives_a_warning(typed, befo
 
 
 @pytest.mark.parametrize("name", ["inventory/renamed", "hosts.ini"])
-def test_a_wrong_inventory_fails_and_only_warns_under_an_older_schema(typed, name):
+def test_a_wrong_inventory_fails(typed, name):
     mistake = f"the inventory {name} does not exist, so Ansible would skip its hosts"
     assert typed(f"ansible -i {name} db") == [mistake, "failed"]
-    assert typed(f"ansible -i {name} db", isStrict=False)[-1].endswith(f"this step would fail: {mistake}.")
 
 
 def test_a_path_is_trusted_only_if_the_clone_cannot_have_it(typed):

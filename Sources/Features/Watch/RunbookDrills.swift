@@ -92,7 +92,7 @@ actor RunbookDrills {
         try Task.checkCancellation()
         // Skip unchanged sections without a drill: a real runbook has many, and they would be reported at every save.
         let faulty = judgement.sections.filter {
-            !judgement.obstacles(in: $0).isEmpty && !($0.drills.isEmpty && edit.isUnchanged($0.title))
+            !$0.reasons.isEmpty && !($0.drills.isEmpty && edit.isUnchanged($0.title))
         }
         let blocked = Set(faulty.flatMap(\.drills))
         let cases = edit.cases(
@@ -104,7 +104,7 @@ actor RunbookDrills {
             var seen: Set<RunbookProblem> = []
             say(
                 .invalid(
-                    faulty.flatMap(judgement.obstacles).filter { seen.insert($0).inserted }.map { "\($0)" }))
+                    faulty.flatMap(\.reasons).filter { seen.insert($0).inserted }.map { "\($0)" }))
         }
         if !cases.isEmpty {
             say(.note("checked; drilling \(cases.map(\.title).joined(separator: "; ")) …"))

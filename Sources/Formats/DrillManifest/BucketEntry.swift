@@ -26,10 +26,7 @@ extension ProfileManifest {
         }
 
         /// - Parameter taken: The names and addresses that lead to a machine.
-        static func all(in node: YAMLNode?, besides taken: [String], schema: Version) throws -> [Bucket] {
-            if let node, !schema.hasResolver {
-                throw node.error("`buckets` needs the sandbox's resolver, which needs `schema: 2`")
-            }
+        static func all(in node: YAMLNode?, besides taken: [String]) throws -> [Bucket] {
             var buckets: [Bucket] = []
             for item in node?.oneOrMany() ?? [] {
                 let bucket = try Bucket(item)

@@ -38,12 +38,12 @@ package struct BuiltInBase: Sendable {
     subscript(key: String) -> YAMLNode? { key == "image" ? cluster[key] : own[key] ?? common[key] }
 
     /// The base's machines, where a manifest's entry replaces the machine of the same name.
-    func machines(replacedBy node: YAMLNode?, schema: ProfileManifest.Version) throws
+    func machines(replacedBy node: YAMLNode?) throws
         -> [ProfileManifest.MachineEntry]
     {
-        let usual = try ProfileManifest.MachineEntry.all(in: own.require("machines"), schema: schema)
+        let usual = try ProfileManifest.MachineEntry.all(in: own.require("machines"))
         guard let node else { return usual }
-        let written = try ProfileManifest.MachineEntry.all(in: node, schema: schema)
+        let written = try ProfileManifest.MachineEntry.all(in: node)
         for (entry, machine) in zip(try node.entries(), written) {
             guard usual.map(\.name).contains(machine.name) else {
                 let more = name == Self.oneNode ? "; for pi2 and pi3, write `base: \(Self.threeNodes)`" : ""

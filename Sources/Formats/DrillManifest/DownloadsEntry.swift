@@ -37,20 +37,15 @@ extension ProfileManifest {
             self.duringDrills = duringDrills
         }
 
-        init(_ node: YAMLNode, production: Production, schema: Version) throws {
+        init(_ node: YAMLNode, production: Production) throws {
             let keys = try node.mapping(keys: ["hosts", "mirrors", "duringDrills"])
-            if let node = keys["duringDrills"], !schema.hasResolver {
-                throw node.error("`duringDrills` needs the sandbox's resolver, which needs `schema: 2`")
-            }
             func items(_ key: String) -> [YAMLNode] { keys[key]?.oneOrMany() ?? [] }
-            func isApt(_ item: YAMLNode) -> Bool {
-                schema.hasResolver && (try? item.string()) == HostSet.apt.rawValue
-            }
+            func isApt(_ item: YAMLNode) -> Bool { (try? item.string()) == HostSet.apt.rawValue }
             guard !(items("hosts") + items("mirrors") + items("duringDrills")).isEmpty else {
                 throw node.error("name at least one of `hosts` or `mirrors`, or leave the key out")
             }
-            duringDrills = try items("duringDrills").flatMap { try Self.hosts($0, schema: schema) }
-            hosts = try items("hosts").flatMap { try Self.hosts($0, schema: schema) } + duringDrills
+            duringDrills = try items("duringDrills").flatMap { try Self.hosts($0) }
+            hosts = try items("hosts").flatMap { try Self.hosts($0) } + duringDrills
             // The image was built from these servers, so they count as mirrors and may have private addresses.
             let apt = (items("hosts") + items("duringDrills")).filter(isApt)
             mirrors =
@@ -91,15 +86,20 @@ extension ProfileManifest {
         }
 
         /// The host that an item names, or all hosts of a ``HostSet`` if the item has no dot, such as `github`.
-        private static func hosts(_ node: YAMLNode, schema: Version) throws -> [Source] {
+        private static func hosts(_ node: YAMLNode) throws -> [Source] {
             let host = try node.string(
                 matching: /(?![0-9.]+$)[A-Za-z0-9*_-]+(?:\.[A-Za-z0-9*_-]+)*/,
                 "a name such as `get.k3s.io` or `*.docker.io` (an address or a port belongs under `mirrors`)"
             ).lowercased()
             guard host != hostLoopback else { throw node.error("`\(host)` belongs under `mirrors`") }
-            let isSet = schema.hasResolver && host != "localhost" && !host.contains { ".*".contains($0) }
-            let names = isSet ? try node.choice("set of hosts", of: HostSet.self).hosts : [host]
-            return try names.map { try source($0, ports: defaultPorts, at: node) }
+            let isSet = host != "localhost" && !host.contains { ".*".contains($0) }
+            guard isSet else { return [try source(host, ports: defaultPorts, at: node)] }
+            guard let set = HostSet(rawValue: host) else {
+                let hint = NearestName.hint(for: host, among: HostSet.allCases.map(\.rawValue))
+                throw node.error(
+                    "unknown set of hosts `\(host)` (list a server of your own under `mirrors`); \(hint)")
+            }
+            return try set.hosts.map { try source($0, ports: defaultPorts, at: node) }
         }
 
         private static func mirror(_ node: YAMLNode) throws -> Source {

@@ -36,7 +36,7 @@ extension ProfileManifest {
         /// Its further disks.
         package let disks: [Disk]
 
-        static func all(in node: YAMLNode, schema: Version) throws -> [MachineEntry] {
+        static func all(in node: YAMLNode) throws -> [MachineEntry] {
             let entries = try node.entries()
             guard (1...64).contains(entries.count) else { throw node.error("name 1 to 64 machines") }
             var taken = Set(entries.map(\.key))
@@ -49,9 +49,6 @@ extension ProfileManifest {
                 let aliases = try (keys["aliases"]?.oneOrMany() ?? []).map { node in
                     let alias = try node.string(
                         matching: /(?:\*\.)?[A-Za-z0-9][A-Za-z0-9.-]*/, "a host name, or `*.` and a domain")
-                    guard schema.hasResolver || !alias.hasPrefix("*") else {
-                        throw node.error("a wildcard needs the sandbox's resolver, which needs `schema: 2`")
-                    }
                     guard taken.insert(alias).inserted else {
                         throw node.error("`\(alias)` is taken already")
                     }

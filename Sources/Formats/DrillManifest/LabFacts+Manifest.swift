@@ -4,20 +4,16 @@ import StrictYAML
 extension LabFacts {
     /// Adds the facts from a manifest; a file with only a `runbook` key adds none.
     mutating func read(_ manifest: YAMLMapping, in folder: String) throws {
-        guard let number = try manifest["schema"]?.int(),
-            let schema = ProfileManifest.Version(rawValue: number)
-        else { return }
+        guard manifest["schema"] != nil else { return }
         for name in try manifest["base"].flatMap({ BuiltInBase.machines[try $0.string()] }) ?? [] {
             (machines[name], machines["\(name).home"]) = (name, name)
         }
-        let entries = try manifest["machines"].map {
-            try ProfileManifest.MachineEntry.all(in: $0, schema: schema)
-        }
+        let entries = try manifest["machines"].map(ProfileManifest.MachineEntry.all)
         for machine in entries ?? [] {
             for name in [machine.name] + machine.aliases { machines[name] = machine.name }
         }
         users = try (manifest["image"].map(ProfileManifest.Image.init) ?? .init()).users
-        startsInRepository = try manifest["root"]?.string() == "../.." && schema.startsInRepository
+        startsInRepository = try manifest["root"]?.string() == "../.."
         // A mistake in a step is reported where the step is decoded, and an inventory need not be YAML.
         let inventories = (manifest["provision"]?.oneOrMany() ?? []).compactMap {
             try? $0.anyMapping()["ansible"]?.anyMapping()["inventory"]?.string()

@@ -38,7 +38,6 @@ extension ProfileFiles {
     {
         var files = self
         let own = ownPaths
-        files.bindsClones = manifest.version.bindsClones
         files.clones = try SeededClone.all(in: manifest.document, among: own).map { seed in
             let path = copies[seed.name] ?? seed.worktree(from: original ?? folder)
             guard let top = try? WorkingTree.top(around: path) else {

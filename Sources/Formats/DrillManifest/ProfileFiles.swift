@@ -14,8 +14,6 @@ package struct ProfileFiles: Sendable {
 
     /// The other repositories that its manifest seeds, once ``withClones(of:original:copies:)`` has found them.
     package internal(set) var clones: [Clone] = []
-    /// Whether ``clones`` lists every other repository that the profile's steps may use.
-    package internal(set) var bindsClones = false
 
     /// Names a profile's folder.
     package init(folder: String) { self.folder = folder }

@@ -17,8 +17,6 @@ package struct ProfileManifest: Sendable {
         "gates", "changes", "logs", "data", "logins",
     ]
 
-    /// The schema, which decides how the manifest is read and how its drills are judged.
-    package let version: Version
     /// The folder that holds the manifest, `parity.yml` and `tools.lock`.
     package let folder: String
     /// The profile's files, and the check of the paths that the manifest names.
@@ -97,10 +95,9 @@ package struct ProfileManifest: Sendable {
     package init(_ document: YAMLNode, folder: String) throws {
         // The schema comes first: a newer manifest would otherwise be refused for a key that is new.
         let number = try document.anyMapping().require("schema")
-        guard let schema = Version(rawValue: try number.int()) else {
+        guard (1...4).contains(try number.int()) else {
             throw number.error("this version reads schemas 1 to 4 only; install a newer one")
         }
-        version = schema
         let keys = try document.mapping(keys: Self.keys)
         let files = try ProfileFiles(ofProfile: folder, root: keys["root"])
         self.folder = folder
@@ -109,9 +106,6 @@ package struct ProfileManifest: Sendable {
         let base = try BuiltInBase(namedIn: keys)
         self.base = base?.name
         gitOps = try base.map { _ in try keys.require("gitops") }
-        if base != nil, !schema.mayLeavePartsOut {
-            throw number.error("a `base` needs schema 3")
-        }
         /// The base's value of a key, and then the manifest's own.
         func values(_ key: String) -> [YAMLNode] { [base?[key], keys[key]].compactMap(\.self) }
         needs = keys["needs"]?.oneOrMany() ?? []
@@ -122,17 +116,17 @@ package struct ProfileManifest: Sendable {
         provider = try keys["provider"]?.choice("provider", among: Self.providers) ?? Self.providers[0]
         production = try Production(values("production").last ?? keys.require("production"))
         machines =
-            try base?.machines(replacedBy: keys["machines"], schema: schema)
-            ?? MachineEntry.all(in: keys.require("machines"), schema: schema)
+            try base?.machines(replacedBy: keys["machines"])
+            ?? MachineEntry.all(in: keys.require("machines"))
         image = try values("image").last.map(Image.init) ?? Image()
         postgresHosts = try Self.postgresHosts(in: gitOps)
         let taken = machines.flatMap { [$0.name] + $0.aliases + $0.replaces } + (postgresHosts ?? [])
-        buckets = try Bucket.all(in: keys["buckets"], besides: taken, schema: schema)
+        buckets = try Bucket.all(in: keys["buckets"], besides: taken)
         // The base always has the server, since its checkpoint is the same for every project.
         let server = try buckets.isEmpty && base == nil ? [] : [Bucket.server()]
         tools = try (base?.tools() ?? []) + server + (keys["tools"]?.list().map(Tool.init) ?? [])
-        downloads = try keys["downloads"].map { [production, schema] in
-            try DownloadsEntry($0, production: production, schema: schema)
+        downloads = try keys["downloads"].map { [production] in
+            try DownloadsEntry($0, production: production)
         }
         provision = values("provision").first?.oneOrMany() ?? []
         afterDeployment = values("provision").dropFirst().flatMap { $0.oneOrMany() }
@@ -140,7 +134,7 @@ package struct ProfileManifest: Sendable {
         let side = try keys["operator"].map { try OperatorSide($0, files: files) } ?? OperatorSide()
         operatorSide = try base?.completing(side, files: files) ?? side
         let hasRunbook =
-            keys["runbook"] != nil || (!schema.mayLeavePartsOut && keys["drills"] != nil)
+            keys["runbook"] != nil
             || FileManager.default.fileExists(atPath: "\(files.folder)/\(RunbookSettings().path)")
         self.hasRunbook = hasRunbook
         runbook = try hasRunbook ? files.runbook(keys["runbook"], near: document) : RunbookSettings()

@@ -17,14 +17,11 @@ package struct SeededClone: Sendable {
 
     package static func place(of name: String) -> String { "clones/\(name)" }
 
-    /// The clones of a manifest; none if its schema does not bind verdicts to them.
+    /// The clones of a manifest.
     ///
     /// - Parameter paths: The profile's own files. A folder that contains some of them is not a clone.
     package static func all(in manifest: YAMLNode, among paths: [String]) throws(YAMLError) -> [SeededClone] {
         let keys = try manifest.anyMapping()
-        guard try ProfileManifest.Version(rawValue: keys.require("schema").int())?.bindsClones == true else {
-            return []
-        }
         var folders = try keys["gitops"]?.anyMapping()["repositories"]?.entries().map(\.value) ?? []
         for step in keys["provision"]?.oneOrMany() ?? [] {
             if let node = try step.anyMapping()["git"]?.anyMapping().require("from") { folders.append(node) }

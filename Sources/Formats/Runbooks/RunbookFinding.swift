@@ -46,18 +46,12 @@ package struct RunbookFinding: Sendable, Hashable {
         case unknownHost = "unknown-host"
     }
 
-    /// How serious a finding is, from least to most.
-    package enum Weight: Sendable, Comparable {
+    /// How serious a finding is.
+    package enum Weight: Sendable {
         /// The finding only explains how the text is read.
         case note
-        /// The plan may differ from what the text means; before `schema: 4` a drill still follows it.
-        case question
-        /// The check calls the section not drillable; under `schema: 1` and `2` a drill still tries it.
-        case warning
-        /// The check calls the section not drillable; under `schema: 1` a drill still tries it.
+        /// No drill starts, unless the settings accept the finding.
         case undrillable
-        /// A step would be typed in the wrong place, or could not be done at all, so no drill starts.
-        case blocking
         /// No drill starts, and the section cannot be followed by any other means either.
         case refused
     }

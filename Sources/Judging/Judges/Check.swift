@@ -1,4 +1,3 @@
-import DrillManifest
 import Evidence
 import Surveys
 
@@ -21,13 +20,9 @@ struct CheckResult {
     var success: String?
     /// The entries of `mayDiffer` that matched a difference, and so allowed it.
     var usedDeclarations: [String] = []
-    /// Whether the objections decide the result of the case; if false, they are only warnings.
-    ///
-    /// A check is not enforced for a manifest whose `schema` is older than the check.
-    var isEnforced = true
 
     var entry: Verdict.Check? {
-        guard isEnforced, let name, let text = objections.gravest?.finding ?? success else { return nil }
+        guard let name, let text = objections.gravest?.finding ?? success else { return nil }
         return Verdict.Check(name: name, holds: objections.isEmpty, seen: text)
     }
 }
@@ -44,17 +39,14 @@ struct JudgedCase {
     init(_ record: CaseRecord) {
         self.record = record
         surveys = SurveyCheck.all(in: record)
-        summary = ChangeSummary(of: record, comparisons: surveys.map(\.all))
+        summary = ChangeSummary(of: record, comparisons: surveys.map(\.comparison))
     }
 
     var declarations: Declarations { Declarations(patterns: record.rules?.mayDiffer ?? []) }
 
     var isChange: Bool { record.change != nil }
 
-    /// Whether the newer checks, such as the reboot check, can fail the case.
-    var isEnforced: Bool { record.change?.schema.judgesChangesBySurvey ?? true }
-
-    var hasDifferences: Bool { surveys.contains { !$0.counted.differences.isEmpty } }
+    var hasDifferences: Bool { surveys.contains { !$0.comparison.differences.isEmpty } }
 
     /// The objections from the later survey, which follows the scheduled jobs or the reboot.
     var laterObjections: [Objection] { surveys.dropFirst().flatMap(\.objections) }

@@ -1,4 +1,3 @@
-import DrillManifest
 import Surveys
 
 /// Says which quiet run a case needs next.
@@ -35,7 +34,7 @@ package struct QuietRunNeed: Sendable {
             }
             // No further quiet run can be made for this survey. So a difference that is still unexplained keeps the
             // case from passing, and quiet runs for later surveys would be wasted.
-            guard compared.counted.differences.isEmpty else { return nil }
+            guard compared.comparison.differences.isEmpty else { return nil }
             // The case is at worst unproven so far, but a later survey may still fail it.
             isAlreadyUnproven = true
         }
@@ -53,22 +52,16 @@ package struct QuietRunNeed: Sendable {
 private struct ComparedReading {
     private let record: CaseRecord
     private let survey: SurveyRecord
-    private let rules: RecoveryRules
     private let index: Int
     private let reading: SurveyRecord.Reading
-    /// The findings under the rules of the newest schema.
-    let all: SurveyComparison
-    /// The findings under the rules of this case's schema.
-    let counted: SurveyComparison
+    let comparison: SurveyComparison
 
     init(at index: Int, of survey: SurveyRecord, in record: CaseRecord, by rules: RecoveryRules) {
         self.record = record
         self.survey = survey
-        self.rules = rules
         self.index = index
         reading = survey.readings[index]
-        all = survey.compare(reading.after, at: index, by: rules)
-        counted = rules.counted(of: all)
+        comparison = survey.compare(reading.after, at: index, by: rules)
     }
 
     /// Whether this survey could make the verdict worse, so that a quiet run is worth its time.
@@ -76,20 +69,20 @@ private struct ComparedReading {
     /// A difference can fail a case. An item that could not be checked can only make it unproven, which changes nothing
     /// if the case is already unproven.
     func mayWorsenResult(ofUnprovenCase isUnproven: Bool) -> Bool {
-        isUnproven ? !all.differences.isEmpty : all.hasFindings
+        isUnproven ? !comparison.differences.isEmpty : comparison.hasFindings
     }
 
     var failsDespiteQuietRuns: Bool {
         // A quiet run cannot excuse a clear loss. It also cannot excuse a difference in data that was restored from
         // a backup, because a quiet run does not have that data.
-        let hasUnexplainableDifference = counted.differences.contains { difference in
+        let hasUnexplainableDifference = comparison.differences.contains { difference in
             difference.isFinal(named: survey.named) || survey.restored?.has(difference.item) == true
         }
         if hasUnexplainableDifference { return true }
         guard record.change != nil else { return false }
         if Ruling.hasFailedEarly(record) { return true }
         // Some losses never happen by themselves, such as a dropped column.
-        return counted.differences.contains(where: \.isCertain)
+        return comparison.differences.contains(where: \.isCertain)
     }
 
     /// Nil if the case has tried all plans and needs no repetition, or if the latest quiet run ended with an error.
@@ -114,7 +107,7 @@ private struct ComparedReading {
         let followsJobsOfChange = record.change != nil && index > 0
         return QuietRun.Plan(
             takesBackup: record.backedUp != nil || followsJobsOfChange,
-            repeatsRequests: !survey.plainRequests.isEmpty && !all.isHarmedByRequests,
+            repeatsRequests: !survey.plainRequests.isEmpty && !comparison.isHarmedByRequests,
             restarts: survey.before.hasRestarted(by: reading.after),
             seconds: QuietRun.Plan.length(covering: reading.length))
     }
@@ -123,10 +116,7 @@ private struct ComparedReading {
     ///
     /// For example, a job that starts at a fixed time may have run during the case, but not during the quiet run.
     private func needsFreshRun(after earlierRuns: [QuietRun]) -> Bool {
-        let canDifferencesFailCase = rules.schema.judgesBySurvey
-        guard canDifferencesFailCase else { return false }
-        let mayDataHaveChangedByItself = counted.mayBeChance
-        return mayDataHaveChangedByItself && !areEnough(earlierRuns)
+        comparison.mayBeChance && !areEnough(earlierRuns)
     }
 
     /// One run can miss something that changes only now and then, so two runs with the same plan are needed.

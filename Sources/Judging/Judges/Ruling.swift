@@ -1,4 +1,3 @@
-import DrillManifest
 package import Evidence
 import Surveys
 
@@ -18,7 +17,12 @@ package enum Ruling {
     }
 
     package static func verdict(on record: CaseRecord) -> Verdict {
-        if let section = GateSection(record) { return section.verdict }
+        var verdict = rule(on: record)
+        if record.draft.kind == .gate, record.change != nil { verdict.adaptToSectionOfGate() }
+        return verdict
+    }
+
+    private static func rule(on record: CaseRecord) -> Verdict {
         var verdict = record.draft
         let objectionsOfChecks = objections(to: JudgedCase(record), filling: &verdict)
         let remaining = remainingObjections(among: objectionsOfChecks, of: record, filling: &verdict)
@@ -144,13 +148,8 @@ package enum Ruling {
     private static func runChecks(on judged: JudgedCase, filling verdict: inout Verdict) -> [Objection] {
         let results = checks.map { check in check.result(of: judged, filling: &verdict) }
         for entry in results.compactMap(\.entry) { verdict.add(entry) }
-        let unenforcedObjections = results.filter { !$0.isEnforced }.flatMap(\.objections)
-        for objection in unenforcedObjections {
-            let outcome = objection.result == .failed ? "fail" : "be unproven"
-            verdict.warn("With `schema: 4`, \(judged.record.subject) would \(outcome): \(objection.reason).")
-        }
         nameUnusedDeclarations(besides: results.flatMap(\.usedDeclarations), of: judged, in: &verdict)
-        return results.filter(\.isEnforced).flatMap(\.objections)
+        return results.flatMap(\.objections)
     }
 
     /// Sorts the objections so that the most useful comes first.
@@ -176,7 +175,7 @@ package enum Ruling {
     private static func isDataLossCertain(in judged: JudgedCase) -> Bool {
         let mayHaveLeftServerDown = judged.isChange && !judged.record.holds
         guard mayHaveLeftServerDown else { return true }
-        let differences = judged.surveys.first?.all.differences ?? []
+        let differences = judged.surveys.first?.comparison.differences ?? []
         let areServersAsBefore = !differences.contains { $0.item.kind == .server }
         let hasFewerRowsOrFiles = differences.contains(where: \.hasShrunk)
         // Some items, such as volumes, belong to no server. Their loss is real even if a server is down.
@@ -205,9 +204,7 @@ package enum Ruling {
     private static func nameUnusedDeclarations(
         besides usedEntries: [String], of judged: JudgedCase, in verdict: inout Verdict
     ) {
-        guard let rules = judged.record.rules, rules.schema.judgesBySurvey, !judged.surveys.isEmpty else {
-            return
-        }
+        guard let rules = judged.record.rules, !judged.surveys.isEmpty else { return }
         let usedByOpenTofuPlans = judged.record.draft.change?.mayDiffer ?? []
         let unusedEntries = rules.mayDiffer.filter {
             !usedEntries.contains($0) && !usedByOpenTofuPlans.contains($0)

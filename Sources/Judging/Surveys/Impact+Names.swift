@@ -115,7 +115,7 @@ extension Impact {
             if clientFolders.contains(file.parentID) || foldersWithNewFiles.contains(file.parentID) {
                 continue
             }
-            file.isExtra = true
+            file.isPeripheral = true
             losses.append(Loss(of: file, .gone, failsCase: !wasDeletedByFault(file)))
         }
         return losses

@@ -38,8 +38,6 @@ extension SurveyComparison {
         package let item: LabSurvey.Item
         package var changes: [ItemChange] = []
         var doubt: Doubt?
-        /// Whether the rows differ only in self-updating columns, such as `last_login`.
-        var isInChangingColumns = false
         /// How serious it is to lose the item.
         ///
         /// A deleted folder is worth as much as its most valuable file.
@@ -159,18 +157,5 @@ extension SurveyComparison {
 
         var gravity: ItemChange.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
-        /// Whether the finding comes from one of the stricter checks that version 4 of the manifest's format has added.
-        ///
-        /// It fails a case only if the manifest says `schema: 4` or later.
-        var isExtra: Bool {
-            if item.isExtra || lapse != nil || isHidden { return true }
-            return changes.allSatisfy { change in
-                switch change.aspect {
-                case .repeats, .lines: true
-                case .rows: isInChangingColumns || item.extras?.contains("rows") == true
-                case let aspect: item.extras?.contains(aspect.name) == true
-                }
-            }
-        }
     }
 }

@@ -96,10 +96,6 @@ extension LabSurvey {
         ///
         /// A later survey must find the same hashes.
         var parts: [String: String] = [:]
-        /// The names of those ``facts``, ``states`` and ``parts`` that fail a case only with `schema: 4` or later.
-        ///
-        /// An example is a key inside a Vault secret.
-        var extras: [String]?
         /// A number that must not decrease, such as the value of a sequence.
         package var position: Int?
         /// The number of rows, keys, commits, jobs or files in the item, which must not decrease.
@@ -146,10 +142,10 @@ extension LabSurvey {
         /// as data, whatever its name is.
         var looksLike: Name?
         var worth = Worth.data
-        /// Whether a change of this item fails a case only with `schema: 4` or later.
+        /// Whether nothing shows that this item belongs to the user's own data.
         ///
-        /// An example is a file outside all volumes and `data` folders.
-        package var isExtra = false
+        /// Examples are a file outside all volumes and `data` folders, a template database, and an object of Kubernetes.
+        package var isPeripheral = false
 
         // The following properties are filled only when a change is rehearsed.
 
@@ -209,7 +205,7 @@ extension LabSurvey {
         var isRewrittenByProgram: Bool { isWhole }
 
         /// Whether this file or folder is neither in a volume nor in a folder that the manifest lists under `data`.
-        var isOutsideDataFolders: Bool { isExtra }
+        var isOutsideDataFolders: Bool { isPeripheral }
 
         var hasFileMetadata: Bool { trace != nil }
 
@@ -245,9 +241,12 @@ extension LabSurvey {
 }
 
 extension LabSurvey.Item: Codable {
+    /// The spelling of ``isPeripheral`` in records that were kept before version 2.
+    private enum OlderKeys: CodingKey { case isExtra }
+
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
-        case trace, server, doubt, isWhole, looksLike, isExtra, extras, lines, isJSON, packageFiles, worth
+        case trace, server, doubt, isWhole, looksLike, isPeripheral, lines, isJSON, packageFiles, worth
         case columnIDs, requiredColumns, partitionOf, namedFolders, words, packages, settings, certificates
         case plainValues, isCopy, keys, refusals
     }
@@ -274,7 +273,6 @@ extension LabSurvey.Item: Codable {
         server = try value(.server)
         doubt = try value(.doubt)
         looksLike = try value(.looksLike)
-        extras = try value(.extras)
         lines = try value(.lines)
         isJSON = try value(.isJSON)
         packageFiles = try value(.packageFiles)
@@ -292,6 +290,7 @@ extension LabSurvey.Item: Codable {
         refusals = try value(.refusals)
         worth = try value(.worth) ?? .data
         isWhole = try value(.isWhole) ?? false
-        isExtra = try value(.isExtra) ?? false
+        let older = try decoder.container(keyedBy: OlderKeys.self)
+        isPeripheral = try value(.isPeripheral) ?? older.decodeIfPresent(Bool.self, forKey: .isExtra) ?? false
     }
 }

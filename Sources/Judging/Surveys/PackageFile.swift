@@ -17,7 +17,7 @@ extension LabSurvey.Item {
         (packageFiles ?? []).map { file in
             var old = Self(.file, file.path, in: place)
             old.facts = file.was
-            old.isExtra = true
+            old.isPeripheral = true
             guard let facts = file.now else { return .init(item: old, changes: [.gone]) }
             var new = old
             new.facts = facts

@@ -166,20 +166,6 @@ package struct SurveyComparison: Sendable {
     /// Whether every difference may go away after a wait, for example because a service is still starting.
     package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
-    /// A copy of this comparison with the milder rules of a `schema` below 4.
-    ///
-    /// For example, a changed file outside the data folders does not count.
-    package var withoutExtras: SurveyComparison {
-        var older = self
-        older.differences.removeAll(where: \.isExtra)
-        older.unreadable.removeAll(where: \.isExtra)
-        // Before `schema: 4`, a renamed data file counts as a difference.
-        older.differences += unseen.filter { finding in !finding.item.isExtra && finding.doubt == .renamed }
-        older.unseen = []
-        older.changedSetting = nil
-        return older
-    }
-
     /// A reason to check the lab with a reboot, if a survey could not read something; otherwise nil.
     ///
     /// A part of the lab that was not read may have changed in a way that shows only after a boot.
@@ -382,8 +368,6 @@ extension SurveyComparison {
             return recordUnchanged(inStableColumns, impact)
         }
         var finding = ItemFinding(item: old, changes: changes)
-        let areStableColumnsIntact = inStableColumns.rows?.lost == 0
-        finding.isInChangingColumns = areStableColumnsIntact
         finding.rewrite = comparison.rows?.rewrite
         add(finding)
     }

@@ -43,7 +43,7 @@ package struct SurveyRequest: Encodable, Sendable {
         let name: String
         let within: String
         let about: [String: String]
-        let isExtra: Bool
+        let isPeripheral: Bool
         let isWhole: Bool
 
         init(_ item: LabSurvey.Item) {
@@ -52,7 +52,7 @@ package struct SurveyRequest: Encodable, Sendable {
             name = item.name
             within = item.within
             about = item.about
-            isExtra = item.isExtra
+            isPeripheral = item.isPeripheral
             isWhole = item.isWhole
         }
     }
@@ -112,8 +112,8 @@ package struct SurveyRequest: Encodable, Sendable {
 
     private static func isNeededByEveryRequest(_ item: LabSurvey.Item) -> Bool {
         let isPortWithTLS = item.certificates != nil
-        // Both Vault and Kubernetes have secrets, but only those of Kubernetes are marked as extra.
-        let isSecretOfVault = item.kind == .secret && !item.isExtra
+        // Both Vault and Kubernetes have secrets, but only those of Kubernetes are peripheral.
+        let isSecretOfVault = item.kind == .secret && !item.isPeripheral
         return [.server, .claim, .firewall].contains(item.kind) || isPortWithTLS || isSecretOfVault
     }
 

@@ -1,5 +1,5 @@
 import ContainerProvider
-package import Foundation
+import Foundation
 import JobWatching
 package import Machines
 import ManifestLab

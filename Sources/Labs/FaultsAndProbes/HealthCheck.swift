@@ -78,16 +78,6 @@ package struct HealthCheck: Sendable {
         return results.compactMapValues { try? $0.get() }
     }
 
-    /// Checks all probes once, side by side, and returns as soon as one of them does not hold.
-    package func anyFails(in testbed: Testbed) async -> Bool {
-        await withTaskGroup { group in
-            for (_, probe) in probes { group.addTask { (try? await probe.check(in: testbed)) == nil } }
-            defer { group.cancelAll() }
-            for await fails in group where fails { return true }
-            return false
-        }
-    }
-
     private static func results(
         of probes: [(name: String, probe: any Probe)], in testbed: Testbed
     ) async -> [String: Result<String, any Error>] {

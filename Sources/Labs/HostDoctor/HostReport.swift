@@ -41,14 +41,10 @@ package struct HostReport: Sendable {
             finding.remedy.map { HostCheck.missing(finding.name, finding.seen, remedy: $0) }
                 ?? .good(finding.name, finding.seen)
         }
-        var limits = profile.plan.limitsContainers && !profile.plan.playsNeedVMs ? [controllers] : []
+        var limits = profile.plan.playsNeedVMs ? [] : [controllers]
         if !profile.plan.playsNeedVMs, let confined = HostCheck.appArmor() { limits.append(confined) }
-        let hasResolver = profile.plan.hasResolver
-        let hasDownloads = profile.manifest.downloads != nil
-        let servers = [
-            hasResolver ? ("dnsmasq", "the lab's names") : nil, hasDownloads ? ("squid", "downloads") : nil,
-            hasResolver && hasDownloads ? ("haproxy", "downloads") : nil,
-        ].compactMap(\.self)
+        let forDownloads = profile.manifest.downloads == nil ? [] : ["squid", "haproxy"]
+        let servers = [("dnsmasq", "the lab's names")] + forDownloads.map { ($0, "downloads") }
         return HostReport(
             checks: host.programs(
                 HostLook.neededByManifests + servers + (usesVMs ? HostLook.neededByVMs : []))

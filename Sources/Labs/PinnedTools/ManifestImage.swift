@@ -8,7 +8,6 @@ extension DebianImage {
         let user = manifest.image.user == "root" ? "admin" : manifest.image.user
         self.init(
             suite: manifest.image.debian, packages: manifest.image.packages, user: user, programs: programs)
-        isStockServer = manifest.version.hasStockServers
         offers = manifest.image.offers
     }
 }

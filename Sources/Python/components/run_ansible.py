@@ -67,10 +67,7 @@ class Command:
         named = Path(os.path.expanduser(inventory)).resolve()
         is_list_of_hosts = "," in inventory
         if not is_list_of_hosts and not self.exists(named):
-            mistake = f"the inventory {inventory} does not exist, so Ansible would skip its hosts"
-            if self.settings["isStrict"]:
-                sys.exit(mistake)
-            self.remarks.append(f"warning: With `schema: 4`, this step would fail: {mistake}.")
+            sys.exit(f"the inventory {inventory} does not exist, so Ansible would skip its hosts")
         return str(self.settings["inventory"]) if self.is_productions(named) and not is_list_of_hosts else inventory
 
     def is_productions(self, named: Path) -> bool:

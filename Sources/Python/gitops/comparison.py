@@ -24,8 +24,6 @@ class Purpose(StrEnum):
     #: A lab is brought up, and nothing is compared.
     START = "start"
     CHANGE = "change"
-    #: A change under an older schema, for which faults are only noted.
-    LENIENT_CHANGE = "lenient-change"
     SAVE = "save"
 
 
@@ -91,12 +89,9 @@ class Comparison:
             found = self.found if self.baseline.get("wasHealthy") else found
             findings.notes += [f"not counted: {line}" for key, line in found.items() if key in accepted]
         self.wrong = {key: line for key, line in found.items() if key not in accepted}
-        if self.purpose == Purpose.LENIENT_CHANGE:
-            findings.notes += [f"with `schema: 4` this change would fail: {line}" for line in self.wrong.values()]
-        else:
-            findings.failing += self.wrong.values()
-            is_final = time.monotonic() - self.first_seen[self.routes] > FINAL
-            findings.is_certain |= is_final and not self.wrong.keys().isdisjoint(traefik.disabled())
+        findings.failing += self.wrong.values()
+        is_final = time.monotonic() - self.first_seen[self.routes] > FINAL
+        findings.is_certain |= is_final and not self.wrong.keys().isdisjoint(traefik.disabled())
 
     def conclude(self, findings: Findings, has_failed: bool) -> None:
         """Keeps a healthy lab as the baseline of the next save. An unhealthy one leaves the last baseline in force."""

@@ -25,7 +25,7 @@ def deploy(kube: Kube, project: Project, drill_files: Sequence[str]) -> None:
     if project.has_postgres:
         if_changed("postgres", project.postgres_hosts, lambda: postgres.start(project))
     servers.configure(kube, project)
-    if_changed("Vault's key", project.unseals_itself, lambda: vault.leave_key(project.unseals_itself))
+    if_changed("Vault's key", not project.uses_vault, lambda: vault.leave_key(not project.uses_vault))
     if BUCKETS_AUTHORITY.exists():
         # The variables replace an image's own list, so the public authorities must be among these.
         trusted = [BUCKETS_AUTHORITY.with_name("ca-certificates.crt"), *(LAB / file for file in project.authorities)]

@@ -29,11 +29,10 @@ def operators_namespace(applications: list[Object]) -> str | None:
 def judge(kube: Kube, project: Project, applications: list[Object], findings: Findings, helps: bool) -> list[Access]:
     """Adds what there is to say, and returns the accesses that the objects need."""
     absent = [name.removeprefix(f"{VSO}/") for name in project.stand_ins["kinds"] if name.startswith(VSO)]
-    kinds = [kind for kind in SECRET_KINDS if kind in absent and project.follows_secrets]
+    kinds = [kind for kind in SECRET_KINDS if kind in absent]
     settings = controller.Settings(kinds, list(project.stand_ins["secrets"]), operators_namespace(applications))
     sources = Sources(kube, settings.home)
-    refusals = [refusal + IN_PRODUCTION for refusal in sources.refused]
-    (findings.failing if project.follows_secrets else findings.notes).extend(refusals)
+    findings.failing += [refusal + IN_PRODUCTION for refusal in sources.refused]
     findings.notes += dict.fromkeys(sources.unchecked) if project.applied else []
     findings.notes += sources.remarks if kinds else []
     for kind in sorted({*absent} - fields.KINDS.keys()):

@@ -121,11 +121,10 @@ class Project:
         self.postgres_address = f"10.77.0.{self.nodes.index(self.postgres_node) + 1}"
         self.has_postgres = "postgresHosts" in settings
         self.postgres_hosts: list[str] = settings.get("postgresHosts", [])
-        self.follows_secrets: bool = settings["followsSecrets"]
-        self.unseals_itself: bool = settings["unsealsItself"]
         #: The images that drillctl has built or was given, as OwnImage.swift encodes them.
         self.images: list[Object] = settings.get("images", [])
         self.stand_ins: Object = settings["standIns"]
+        self.uses_vault: bool = settings["usesVault"]
         self.repositories = []
         for url, place in sorted(settings["repositories"].items()):
             if not (remote := Remote.parse(url)):

@@ -263,7 +263,7 @@ def delegate(cgroup: str) -> int:
 
 def boot(spec: Boot, is_trial: bool = False) -> NoReturn:
     name = spec["name"]
-    shown = describe(spec["hardware"]) if "hardware" in spec else {}
+    shown = describe(spec["hardware"])
     # Programs tell by this that the machine has booted again.
     shown["/proc/sys/kernel/random/boot_id"] = f"{uuid.uuid4()}\n"
 

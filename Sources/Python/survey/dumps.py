@@ -154,7 +154,7 @@ def running(place: Place, name: str, entry: Json) -> Iterator[Program]:
         with contextlib.suppress(FileNotFoundError, ProcessLookupError):
             homes[place.home(process)].append(process)
     for (home, where), processes in sorted(homes.items()):
-        server = {"place": home, "kind": "server", "name": name + where, "isExtra": "run" not in entry}
+        server = {"place": home, "kind": "server", "name": name + where, "isPeripheral": "run" not in entry}
         if place.is_first or (label(server), "") in place.earlier:
             yield Program(place, server, entry, processes)
 

@@ -119,7 +119,7 @@ def read(place: Place) -> None:
         data = "root" + os.path.dirname(os.path.dirname(database))
         on_port = "".join(f" on port {port}" for port in ports(process)[:1] if place.home(process) in homes)
         homes.add(place.home(process))
-        item = place.add_server(process, "etcd{where}" + on_port, data, isExtra=True)
+        item = place.add_server(process, "etcd{where}" + on_port, data, isPeripheral=True)
         if is_of_kubernetes(place, process):
             item["about"]["reader"] = API
             continue

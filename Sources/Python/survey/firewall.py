@@ -97,7 +97,7 @@ def add(place: Place, program: str, lists: Lists) -> None:
             about[name] = " ".join(str(one) for one, rule in sums.items() if one in old or FINAL.fullmatch(rule))
     if rows or not place.is_first:
         parts = {name: digest(order.encode()) for name, order in about.items()}
-        place.add("firewall", program, isExtra=True, count=len(rows), rows=packed(rows), parts=parts, about=about)
+        place.add("firewall", program, isPeripheral=True, count=len(rows), rows=packed(rows), parts=parts, about=about)
 
 
 def has_legacy_tables(family: str) -> bool:

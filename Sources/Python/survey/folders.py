@@ -47,9 +47,9 @@ class Entry(NamedTuple):
 class Folder:
     """A data folder or a volume. `kind`, `name` and `home` are those of its item."""
 
-    def __init__(self, place: Place, kind: str, name: str, root: str, home: str, is_extra: bool = False) -> None:
+    def __init__(self, place: Place, kind: str, name: str, root: str, home: str, is_peripheral: bool = False) -> None:
         self.place, self.root = place, root
-        self.item: Json = {"place": home, "kind": kind, "name": name} | ({"isExtra": True} if is_extra else {})
+        self.item: Json = {"place": home, "kind": kind, "name": name} | ({"isPeripheral": True} if is_peripheral else {})
         self.within = f"{kind} {name}"
         # For a claim that is only seen while a pod mounts it, what its item and its databases are found by again.
         self.mounted: dict[str, str] = {}
@@ -181,24 +181,27 @@ class Folder:
             # An app may delete a file at any time.
             with contextlib.suppress(FileNotFoundError):
                 if not self.read_special(entry):
-                    keys = (self.describe(entry) if self.has_content else {}) | self.schema_of(entry)
+                    keys = (self.describe(entry) if self.has_content else {}) | self.marks(entry)
                     if "content" in keys.get("facts", {}):
                         texts.add_lines(place, keys, entry.path, entry.status, self.earlier("file", entry.path))
                     trace = files.trace(place, entry.path, entry.status)
                     place.add_within(self.item, entry.kind, self.name(entry.path), trace=trace, **keys)
 
-    def schema_of(self, entry: Entry) -> Json:
-        """Before `schema: 4`, such names were left out even where they are data."""
+    def is_passing_data(self, entry: Entry) -> bool:
+        """Whether it is among data, but has the name of a log or a temporary file."""
         names = entry.path[len(self.root) :].split("/")
         is_data = self.is_data or entry.path in layouts.DATA
-        return {"isExtra": True} if is_data and any(map(PASSING.search, names)) else {}
+        return is_data and any(map(PASSING.search, names))
+
+    def marks(self, entry: Entry) -> Json:
+        return {"isPeripheral": True} if self.is_passing_data(entry) else {}
 
     def describe(self, entry: Entry) -> Json:
         keys = files.describe(self.place, entry.path, entry.status)
         if "content" in keys["facts"] and (content := layouts.lasting_content(entry.path)) is not None:
             keys["facts"] |= {"content": digest(content), "size": str(len(content))}
         # A log that has only grown has lost nothing.
-        if "content" in keys["facts"] and self.schema_of(entry):
+        if "content" in keys["facts"] and self.is_passing_data(entry):
             keys["about"] = self.earlier("file", entry.path).get("about", {"size": keys["facts"]["size"]})
             keys["facts"] |= files.beginning(self.place, entry.path, int(keys["about"]["size"]))
         return keys
@@ -206,7 +209,7 @@ class Folder:
     def read_special(self, entry: Entry) -> bool:
         """Reads an entry that is not compared by its bytes, and returns whether it is one."""
         place, name, path = self.place, self.name(entry.path), entry.path
-        keys = self.schema_of(entry)
+        keys = self.marks(entry)
         if entry.whole is not None or entry.looks_like:
             item = self.item
             if path != self.root:
@@ -229,9 +232,9 @@ class Folder:
                 repositories.read(place, item, path)
         elif stat.S_ISREG(entry.status.st_mode) and sqlite.is_database(path):
             where = "" if name.startswith("/") else f" in {self.within}"
-            is_extra = bool(keys) or (self.item.get("isExtra", False) and not sqlite.has_usual_name(path))
+            is_peripheral = bool(keys) or (self.item.get("isPeripheral", False) and not sqlite.has_usual_name(path))
             if self.has_content:
-                sqlite.read_database(place, path, name + where, self.item["place"], is_extra, self.mounted)
+                sqlite.read_database(place, path, name + where, self.item["place"], is_peripheral, self.mounted)
         else:
             return False
         return True

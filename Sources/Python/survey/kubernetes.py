@@ -109,7 +109,7 @@ def add_application(place: Place, name: str, spec: Json) -> Json:
         ]
     sources = spec.get("sources") or [spec.get("source", {})]
     facts = {"revision": ", ".join(source.get("targetRevision") or "HEAD" for source in sources)}
-    return place.add("application", name, states, place=KUBERNETES, facts=facts, isExtra=True)
+    return place.add("application", name, states, place=KUBERNETES, facts=facts, isPeripheral=True)
 
 
 def claim_names(place: Place, objects: list[Json]) -> dict[str, str]:
@@ -155,7 +155,7 @@ def add_main_item(place: Place, one: Json, volumes: dict[str, dict[str, str]], c
         case "Secret" | "ConfigMap" if manifests.must_stay(one):
             kind = "secret" if one["kind"] == "Secret" else "config map"
             keys = [f"has key {key}" for key in one.get("data") or {}]
-            return place.add(kind, name, keys, place=KUBERNETES, isExtra=True)
+            return place.add(kind, name, keys, place=KUBERNETES, isPeripheral=True)
         case "CronJob":
             return place.add("cron job", name, [None if spec.get("suspend") else "runs"], place=KUBERNETES)
         case "Application.argoproj.io":
@@ -170,19 +170,19 @@ def add_main_item(place: Place, one: Json, volumes: dict[str, dict[str, str]], c
 
 
 def add_fields(place: Place, one: Json, main: Json | None) -> None:
-    """Only `schema: 4` demands the fields, so they are an item of their own unless the main item is such a one."""
+    """The fields are peripheral, so they are an item of their own unless the main item is peripheral too."""
     parts = manifests.parts(one, place.is_first)
     name = f"of {one['kind']} {manifests.name_of(one)}"
     if not main:
-        item = place.add("definition", name, place=KUBERNETES, parts=parts, isExtra=True)
-    elif main.get("isExtra"):
+        item = place.add("definition", name, place=KUBERNETES, parts=parts, isPeripheral=True)
+    elif main.get("isPeripheral"):
         item = main
         main["parts"] = parts
         # Helm keeps its history in Secrets.
         if place.is_for_change and one["kind"] == "Secret" and not one.get("type", "").startswith("helm.sh/"):
             main["words"] = {path: own for path, own in manifests.words(one.get("data", {})).items() if path in parts}
     else:
-        item = place.add_within(main, "definition", name, parts=parts, isExtra=True)
+        item = place.add_within(main, "definition", name, parts=parts, isPeripheral=True)
     if place.is_for_change and one["kind"] != "Secret":
         plain_values.add(item, plain_values.of_object(manifests.fields(one["kind"], "", one)))
 
@@ -205,7 +205,7 @@ def add_listed_fields(place: Place, one: Json, claim: str | None) -> bool:
         if (listed := layouts.lasting_fields(title)) and not one["metadata"].get("deletionTimestamp"):
             parts = manifests.parts(one, place.is_first)
             parts = {path: value for path, value in parts.items() if re.fullmatch(listed, path)}
-            item = place.add("definition", f"of {title}", place=KUBERNETES, parts=parts, isExtra=True)
+            item = place.add("definition", f"of {title}", place=KUBERNETES, parts=parts, isPeripheral=True)
             if place.is_for_change:
                 fields = manifests.fields(one["kind"], "", one)
                 plain_values.add(item, plain_values.of_fields({path: fields[path] for path in fields if path in parts}))
@@ -226,7 +226,7 @@ def read(place: Place) -> None:
     objects = []
     with connected(kubectl) as api:
         kinds = list(api.kinds(place))
-        server = place.add("server", "Kubernetes", place=KUBERNETES, isExtra=True)
+        server = place.add("server", "Kubernetes", place=KUBERNETES, isPeripheral=True)
         for kind, url in kinds:
             if time.monotonic() > place.deadline:
                 raise TimedOut

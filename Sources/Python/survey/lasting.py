@@ -41,7 +41,7 @@ def read_elsewhere(place: Place) -> set[str]:
     known = (
         one.get("about", {})
         for one in items
-        if one["kind"] == "volume" or (one["kind"] == "folder" and not one.get("isExtra"))
+        if one["kind"] == "volume" or (one["kind"] == "folder" and not one.get("isPeripheral"))
     )
     reported = {about["path"] for about in known if about.get("machine") == place.name}
     return reported | foreign_mounts() | set(place.request["installed"])
@@ -51,7 +51,7 @@ class LastingFolder(Folder):
     """A folder without the unchanged files of packages, and without what is read as another folder."""
 
     def __init__(self, place: Place, root: str, shipped: PackageFiles, elsewhere: set[str]) -> None:
-        super().__init__(place, "folder", root, root, place.name, is_extra=True)
+        super().__init__(place, "folder", root, root, place.name, is_peripheral=True)
         self.shipped, self.elsewhere = shipped, elsewhere
         # The folders that have something to report.
         self.reported: set[str] = set()

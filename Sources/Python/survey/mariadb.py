@@ -10,7 +10,7 @@ from configuration import Configuration
 from large_tables import Table
 from place import Json, Place, Unreadable, label
 from processes import Process
-from rows import DATABASE_KINDS, add_extras, add_statement, definition, parse, position, printed_rows
+from rows import DATABASE_KINDS, add_details, add_statement, definition, parse, position, printed_rows
 
 # The client may be beside the server, in a folder that only the container's own PATH has.
 CLIENT = 'PATH=$PATH:$0:$0/../bin; exec "$(command -v mariadb || command -v mysql)" "$@"'
@@ -47,7 +47,7 @@ CATALOG = f"""USE information_schema; /*!80003 SET SESSION information_schema_st
     SELECT 'global', 'plugin', name, dl FROM mysql.plugin;
 """
 # For each table of the catalogue: an entry's database, the table that it belongs to, its name, and what defines it.
-# This is what all schemas compare. SHOW CREATE, which mariadb-dump prints too, adds the rest.
+# SHOW CREATE, which mariadb-dump prints too, adds the rest.
 DEFINED = {
     "columns": ("table_schema", "table_name", "'column ', column_name", "column_type, is_nullable, column_default"),
     "statistics": ("table_schema", "table_name", "'index ', index_name", "seq_in_index, column_name, non_unique"),
@@ -207,10 +207,10 @@ class Relation:
             keys["position"] = None if cycles else position((following if step >= 0 else -following) - 1)
         oldest = next(output).strip() if self.type == "SYSTEM VERSIONED" else None
         kind = self.type.lower() if self.type in ("VIEW", "SEQUENCE") else "table"
-        keys |= {"parts": server.parts("part", *self.key), "isExtra": self.type in ("SEQUENCE", "MEMORY")}
+        keys |= {"parts": server.parts("part", *self.key), "isPeripheral": self.type in ("SEQUENCE", "MEMORY")}
         item = place.add_within(database, kind, name, server.catalog["state"][self.key], **keys)
         parts = {f"the settings of trigger {one}": text for one, text in server.parts("trigger", *self.key).items()}
-        add_extras(item, parts=parts | ({"its history": definition(oldest)} if oldest else {}))
+        add_details(item, parts=parts | ({"its history": definition(oldest)} if oldest else {}))
         if kind == "table":
             add_statement(item, statement)
             if place.is_for_change:
@@ -219,9 +219,9 @@ class Relation:
                 targets_by_column = {column: table for column, _, table in (one.partition("/") for one in targets)}
                 item["keys"] = {"id": next(iter(ids), None), "times": times, "targets": targets_by_column}
             # A dump switches them off while it loads the rows.
-            add_extras(item, [] if server.catalog["disabled"][self.key] else ["uses its indexes"])
+            add_details(item, [] if server.catalog["disabled"][self.key] else ["uses its indexes"])
         else:
-            add_extras(item, parts={"its definition": definition(statement)})
+            add_details(item, parts={"its definition": definition(statement)})
         for number in server.catalog["next"][self.key] * (self.type != "MEMORY"):
             place.add_within(database, "sequence", name, position=position(int(number) - 1))
         return item
@@ -238,14 +238,14 @@ def read_database(server: Server, schema: str, database: Json) -> Iterator[tuple
     script += [f"SHOW CREATE {kind} {quoted(name)}" for kind, name, _ in programs]
     script += [question for relation in relations for question in relation.questions()]
     output = server.lines(f"USE {quoted(schema)};\n" + ";\n".join(script))
-    add_extras(database, parts={"its settings": definition(next(output))})
+    add_details(database, parts={"its settings": definition(next(output))})
     for kind, name, content in programs:
         # The last three fields are the character sets that were in use when it was made.
         statement = parse(UNSTEADY.sub("", " ".join(fields(next(output))[:-3])), WORD)
         item = server.place.add_within(database, "definition", f"of {kind} {name}", facts={"content": content})
-        add_extras(item, parts={"its definition": definition(statement)})
+        add_details(item, parts={"its definition": definition(statement)})
         for start in server.catalog["start"][schema, f"{kind} {name}"]:
-            add_extras(item, facts={"start": start})
+            add_details(item, facts={"start": start})
         yield f"{kind.upper()} {quoted(schema)}.{quoted(name)}", item
     for relation in relations:
         yield f"{quoted(schema)}.{quoted(relation.key[1])}", relation.read(database, output)
@@ -256,7 +256,7 @@ def read_database(server: Server, schema: str, database: Json) -> Iterator[tuple
 def add_account(role: Json, grantee: str, statements: list[str], objects: dict[str, Json]) -> None:
     """Gives each grant to the item that it is about, or else to the role, in the catalogue's words."""
     settings = [PASSWORD.sub(r"\1", sql) for sql in statements if not GRANT.match(sql)]
-    add_extras(role, parts={"its login settings": definition(settings)})
+    add_details(role, parts={"its login settings": definition(settings)})
     for grant in filter(None, map(GRANT.match, statements)):
         # SHOW GRANTS also has those that a role inherits.
         if not grantee.startswith(f"'{grant[3].strip('`')}'@"):
@@ -269,23 +269,23 @@ def add_account(role: Json, grantee: str, statements: list[str], objects: dict[s
         ]
         options = re.findall(r"WITH (\w+ OPTION)", grant.string)
         if grant[2] is None:
-            add_extras(role, (f"belongs to {one}" for one in rights))
-            add_extras(role, (f"may grant {one}" for one in rights if options))
+            add_details(role, (f"belongs to {one}" for one in rights))
+            add_details(role, (f"may grant {one}" for one in rights if options))
         elif item := objects.get(grant[2].replace("\\", "")):
-            add_extras(item, (f"grants {right} to {grantee}" for right in rights + options))
+            add_details(item, (f"grants {right} to {grantee}" for right in rights + options))
         else:
-            add_extras(role, (f"has {right} on {grant[2]}".removesuffix(" on *.*") for right in rights + options))
+            add_details(role, (f"has {right} on {grant[2]}".removesuffix(" on *.*") for right in rights + options))
 
 
 def read_server(place: Place, process: Process, item: Json) -> None:
     server, where = Server(place, process), item["name"].removeprefix("MariaDB")
-    item["isExtra"] = False
+    item["isPeripheral"] = False
     catalog, accounts = server.catalog, server.accounts()
     role = server.role()
     item["about"] |= {"logs refusals": "no"} if place.is_for_change else {}
     # So few bits show a new password, and cannot help to guess one.
     place.note_role(item, role | {"logins": definition(sorted(accounts.items()))[:4]})
-    add_extras(item, parts={" ".join(key): definition(facts) for key, facts in catalog["global"].items()})
+    add_details(item, parts={" ".join(key): definition(facts) for key, facts in catalog["global"].items()})
     own: Json = {"place": item["place"], "server": label(item)}
     objects = {}
     for (schema, _), (encoding,) in catalog["database"].items():
@@ -298,11 +298,11 @@ def read_server(place: Place, process: Process, item: Json) -> None:
     for (user, host), statements in accounts.items():
         grantee = f"'{user}'@'{host}'"
         states, name = catalog["role"]["", grantee], grantee.replace("'", "").removesuffix("@")
-        add_account(place.add("role", name + where, states, isExtra=not states, **own), grantee, statements, objects)
+        add_account(place.add("role", name + where, states, isPeripheral=not states, **own), grantee, statements, objects)
 
 
 def read(place: Place) -> None:
     for process in place.servers("mariadbd", "mysqld"):
-        item = place.add_server(process, "MariaDB{where}", isExtra=True)
+        item = place.add_server(process, "MariaDB{where}", isPeripheral=True)
         with place.reading(item, *DATABASE_KINDS):
             read_server(place, process, item)

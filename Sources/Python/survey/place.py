@@ -117,7 +117,7 @@ class Place:
         return item
 
     def add_within(self, parent: Json, kind: str, name: str, states: Iterable[str | None] = (), **more: Any) -> Json:
-        inherited = {key: parent[key] for key in ("place", "isExtra", "server") if key in parent}
+        inherited = {key: parent[key] for key in ("place", "isPeripheral", "server") if key in parent}
         return self.add(kind, name, states, within=f"{parent['kind']} {parent['name']}", **inherited | more)
 
     def add_server(self, process: Process, name: str, data: str = "cwd", **more: Any) -> Json:
@@ -204,7 +204,7 @@ class Place:
         found = []
         for engine in (engine for engine in engines if shutil.which(engine[-1])):
             if ids := self.ask(*engine, "ps", "--all", "--quiet").split():
-                found += [one | {"isExtra": len(engine) > 1} for one in json.loads(self.ask(*engine, "inspect", *ids))]
+                found += [one | {"isPeripheral": len(engine) > 1} for one in json.loads(self.ask(*engine, "inspect", *ids))]
         return [one | {"Name": one["Name"].lstrip("/")} for one in found if not one["Name"].startswith("/k8s_")]
 
     @functools.cached_property

@@ -15,7 +15,7 @@ from configuration import Configuration
 from large_tables import Table
 from place import Json, Place, Unreadable, label
 from processes import Process
-from rows import DATABASE_KINDS, WORD, Words, add_extras, definition, parse, position, printed_rows, table_parts
+from rows import DATABASE_KINDS, WORD, Words, add_details, definition, parse, position, printed_rows, table_parts
 
 # The same rows must give the same text, whatever a restored database has for defaults.
 OPTIONS = (
@@ -84,7 +84,7 @@ WITH relations AS (
         'kind', CASE WHEN relkind = 'S' THEN 'sequence' WHEN relkind IN ('r', 'p') THEN 'table' ELSE 'view' END,
         {access("relacl", "CASE relkind WHEN 'S' THEN 's' ELSE 'r' END", "relowner")},
         'states', ARRAY(SELECT 'is filled' WHERE relkind = 'm' AND relispopulated), 'step', seqincrement,
-        'extras', ARRAY(SELECT 'is stored by ' || amname FROM pg_am WHERE oid = relam
+        'details', ARRAY(SELECT 'is stored by ' || amname FROM pg_am WHERE oid = relam
             UNION SELECT 'fires trigger ' || tgname FROM pg_trigger
                 WHERE tgrelid = c.oid AND relispartition AND tgenabled = 'O' AND tgconstraint = 0
             UNION SELECT 'checks foreign keys' WHERE relkind = 'r' AND NOT EXISTS (
@@ -122,7 +122,7 @@ WITH relations AS (
         LEFT JOIN pg_extension e ON e.oid = refobjid
     WHERE relkind IN ('r', 'p', 'v', 'm', 'S') AND nspname !~ '^(pg_|information_schema$)'
     UNION ALL SELECT NULL, NULL, json_build_object(
-        'name', 'of large objects', 'kind', 'table', 'columns', ARRAY['oid', 'content'], 'extras', ARRAY(
+        'name', 'of large objects', 'kind', 'table', 'columns', ARRAY['oid', 'content'], 'details', ARRAY(
             SELECT DISTINCT format('grants %s on %s to %s',
                 privilege_type, CASE WHEN rank <= 100 THEN o.oid::text ELSE 'others' END, coalesce(rolname, 'PUBLIC'))
             FROM (SELECT oid, lomacl, lomowner, rank() OVER (ORDER BY oid) FROM pg_largeobject_metadata) o,
@@ -205,8 +205,8 @@ def add_access(item: Json, owner: str | None, grants: list[tuple[str, str, bool]
     states |= set() if any(role == "PUBLIC" for _, role, _ in grants) else {"keeps PUBLIC out"}
     item.setdefault("states", []).extend(sorted(states))
     add_owner(item, owner)
-    add_extras(item, (f"grants {what} to {role}" for what, role, _ in grants))
-    add_extras(item, (f"lets {role} grant {what}" for what, role, may in grants if may and role != owner))
+    add_details(item, (f"grants {what} to {role}" for what, role, _ in grants))
+    add_details(item, (f"lets {role} grant {what}" for what, role, may in grants if may and role != owner))
 
 
 def add_globals(server: Json, roles: dict[str, Json], dump: str, leases: set[str]) -> None:
@@ -220,13 +220,13 @@ def add_globals(server: Json, roles: dict[str, Json], dump: str, leases: set[str
         if attributes := re.match(rf"ALTER ROLE {NAME} WITH (.*?)(?: CONNECTION LIMIT (\d+))?(?: VALID .*)?$", sql):
             # SERVER has asked for three of them.
             rights = (one for one in attributes[1].split() if not re.match("NO|SUPERUSER|CREATEROLE|LOGIN", one))
-            add_extras(item, (f"has {one}" for one in rights), facts={"connection limit": attributes[2] or "-1"})
+            add_details(item, (f"has {one}" for one in rights), facts={"connection limit": attributes[2] or "-1"})
         elif sql.startswith(("GRANT", "REVOKE")):
             # SERVER has asked for plain memberships.
-            add_extras(item, [f"has {sql}"] * bool(re.search(" (ON|WITH) ", sql)))
+            add_details(item, [f"has {sql}"] * bool(re.search(" (ON|WITH) ", sql)))
         else:
             # Its name ends before any value.
-            add_extras(item, parts={re.split(r" (?:TO|IS|OWNER) | \(|'", sql)[0]: definition(sql)})
+            add_details(item, parts={re.split(r" (?:TO|IS|OWNER) | \(|'", sql)[0]: definition(sql)})
 
 
 class Schema:
@@ -250,9 +250,9 @@ class Schema:
             if kind == "COMMENT":
                 # It follows its object. The server writes these two itself.
                 if not re.match("EXTENSION |SCHEMA public$", name):
-                    add_extras(item, parts={f"the comment on {name}": definition(sql)})
+                    add_details(item, parts={f"the comment on {name}": definition(sql)})
             elif kind == "DATABASE":
-                add_extras(self.database, parts={"its locale and tablespace": definition(sql)})
+                add_details(self.database, parts={"its locale and tablespace": definition(sql)})
                 if self.place.is_for_change:
                     options = re.findall(r"(\w+) = '?([\w.@-]+)", sql)
                     self.database["plainValues"] = {f"its {key.lower()}": value for key, value in options}
@@ -265,13 +265,13 @@ class Schema:
                 if owned := OWNER.search(entry):
                     add_owner(item, None if owner in self.leases else owner)
                     if kind.startswith("OPERATOR") and owner not in self.leases:
-                        add_extras(item, facts={f"the owner of {owned[1]}": owner})
-                    add_extras(item, ["has its default grants"] * (owned[1] not in revoked))
+                        add_details(item, facts={f"the owner of {owned[1]}": owner})
+                    add_details(item, ["has its default grants"] * (owned[1] not in revoked))
 
     def add_part(self, item: Json, kind: str, name: str, sql: str) -> None:
         if kind == "TABLE":
             parts = {part: definition(settled(words)) for part, words in table_parts(words_of(sql)).items()}
-            add_extras(item, parts={"its settings": parts.pop("its settings")})
+            add_details(item, parts={"its settings": parts.pop("its settings")})
             item["parts"] |= parts
         elif kind != "ACL":
             item["parts"][f"{kind.lower().removeprefix('fk ')} {name}"] = definition(settled(words_of(sql)))
@@ -370,7 +370,6 @@ class Server:
                 # After RESTART, the last value is the one that comes next.
                 last, is_used = map(int, next(output).split(b"|"))
                 keys["position"] = position((last if one["step"] > 0 else -last) - 1 + is_used)
-                keys["extras"] = ["position"] * (one["step"] < 0)
             if place.is_for_change and one["kind"] == "table":
                 described = ("columnIDs", "requiredColumns", "partitionOf", "keys")
                 keys |= {key: one[key] for key in described if one.get(key)}
@@ -381,7 +380,7 @@ class Server:
         schema, definitions = Schema(place, database, leases), dump.result()
         for one, keys in found:
             item = place.add_within(database, one["kind"], one["name"], one.get("states", []), parts={}, **keys)
-            add_extras(item, one.get("extras", []))
+            add_details(item, one.get("details", []))
             if "qualified" in one:
                 add_access(item, one["owner"], one["grants"])
                 schema.relations[one["qualified"]] = item, one["bare"]
@@ -431,7 +430,7 @@ def read_server(place: Place, process: Process) -> None:
     lock = process.read("cwd/postmaster.pid").split("\n")
     port, socket = lock[3:5]
     on_port = "" if port == "5432" else f" on port {port}"
-    item = place.add_server(process, "PostgreSQL{where}" + on_port, isExtra=True)
+    item = place.add_server(process, "PostgreSQL{where}" + on_port, isPeripheral=True)
     home, where = item["place"], item["name"].removeprefix("PostgreSQL")
     # A standby that cannot get its first WAL accepts no login.
     if "starting" in lock[7:] and os.path.exists(f"/proc/{process.pid}/cwd/standby.signal"):
@@ -439,7 +438,7 @@ def read_server(place: Place, process: Process) -> None:
     with place.reading(item, *DATABASE_KINDS), ThreadPoolExecutor(1) as beside:
         server = Server(place, process, port, socket)
         found = server.log_in()
-        item["isExtra"] = False
+        item["isPeripheral"] = False
         about = {"engine": "postgres", "port": port, "user": server.variables["PGUSER"], "where": where.strip()}
         about |= {"standbyOf" if found["isStandby"] else "primaryOf": found["cluster"]}
         item["about"] |= about | {"logins": found["logins"] or ""} | ({"follows": "yes"} if found["follows"] else {})
@@ -463,13 +462,13 @@ def read_server(place: Place, process: Process) -> None:
         roles = {one["name"]: place.add("role", one["name"] + where, one["states"], **own) for one in found["roles"]}
         add_globals(item, roles, dump, leases)
         # pg_dumpall leaves out the settings for all roles.
-        add_extras(item, parts={f"the setting {one.split('=')[0]}": definition(one) for one in found["defaults"]})
+        add_details(item, parts={f"the setting {one.split('=')[0]}": definition(one) for one in found["defaults"]})
         for one in found["databases"]:
             keys = {"facts": {"encoding": one["encoding"]}, "about": about | {"database": one["name"]}}
-            is_extra = one["isTemplate"] or not one["isOpen"]
-            database = place.add("database", one["name"] + where, isExtra=is_extra, **own, **keys)
+            is_peripheral = one["isTemplate"] or not one["isOpen"]
+            database = place.add("database", one["name"] + where, isPeripheral=is_peripheral, **own, **keys)
             add_access(database, one["owner"], one["grants"])
-            add_extras(database, facts={"connection limit": one["limit"]})
+            add_details(database, facts={"connection limit": one["limit"]})
             if not one["isOpen"]:
                 database["doubt"] = "it allows no connections"
                 continue

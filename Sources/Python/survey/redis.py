@@ -213,7 +213,7 @@ def read(place: Place) -> None:
     for process in place.servers("redis-server", "valkey-server", "keydb-server"):
         ports = sorted(address[1] for address in process.addresses() if isinstance(address, tuple))
         name = "Redis{where}" + (f" on port {ports[0]}" if ports and 6379 not in ports else "")
-        item = place.add_server(process, name, isExtra=True)
+        item = place.add_server(process, name, isPeripheral=True)
         item["about"]["files"] = "dump.rdb/appendonlydir/appendonly.aof"
         with place.reading(item, "keyspace"):
             read_server(place, process, item)

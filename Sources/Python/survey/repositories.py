@@ -127,4 +127,4 @@ def read(place: Place, item: Json, path: str) -> None:
                 kept[name + where] = was if was == now or one.has_only_grown(name, was, now) else now
         extra |= {f"the target of {name}": digest(tip.encode()) for name, tip in kept.items()}
         item["states"] = sorted(f"has {name}" for name in tips if name.startswith(("refs/heads/", "refs/tags/")))
-        item |= {"about": kept, "parts": repository.settings() | repository.hooks() | extra, "extras": list(extra)}
+        item |= {"about": kept, "parts": repository.settings() | repository.hooks() | extra}

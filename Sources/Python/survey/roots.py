@@ -39,12 +39,12 @@ def read_data(place: Place) -> None:
             if mount["Type"] == "volume":
                 is_anonymous = re.fullmatch("[0-9a-f]{64}", mount["Name"])
                 name = f"{mount['Destination']} of container {container['Name']}" if is_anonymous else mount["Name"]
-                roots[mount["Source"]] = ("volume", name, container["isExtra"])
-            elif mount["Type"] == "bind" and not OF_THE_SYSTEM.match(mount["Source"]) and not container["isExtra"]:
+                roots[mount["Source"]] = ("volume", name, container["isPeripheral"])
+            elif mount["Type"] == "bind" and not OF_THE_SYSTEM.match(mount["Source"]) and not container["isPeripheral"]:
                 roots[mount["Source"]] = ("folder", mount["Source"], False)
-    for root, (kind, name, is_extra) in sorted(roots.items()):
+    for root, (kind, name, is_peripheral) in sorted(roots.items()):
         if not any(root.startswith(f"{other}/") for other in roots):
-            Folder(place, kind, name, root, place.name, is_extra).read()
+            Folder(place, kind, name, root, place.name, is_peripheral).read()
 
 
 def present_path(place: Place, about: dict[str, str]) -> str | None:
@@ -65,6 +65,6 @@ def read_traces(place: Place) -> None:
         if kind == "database":
             with contextlib.suppress(OSError):
                 place.add(kind, name, place=item["place"], trace=files.trace(place, path, os.stat(path)))
-        elif kind != "folder" or not item["isExtra"]:
+        elif kind != "folder" or not item["isPeripheral"]:
             Folder(place, kind, name, path, item["place"]).read()
     lasting.read(place)

@@ -78,21 +78,19 @@ def table_parts(statement: Words) -> dict[str, Words]:
     return parts
 
 
-def add_extras(item: Json, states: Iterable[str] = (), **named: dict[str, str]) -> None:
-    """Gives an item states, `facts` or `parts` that only `schema: 4` demands."""
-    names = sorted(set(states).difference(item.get("states", [])))
-    item["states"] = item.get("states", []) + names
+def add_details(item: Json, states: Iterable[str] = (), **named: dict[str, str]) -> None:
+    """Gives an item further states, `facts` or `parts`."""
+    known = item.get("states", [])
+    item["states"] = known + sorted(set(states).difference(known))
     for key, values in named.items():
         item.setdefault(key, {}).update(values)
-        names += values
-    item.setdefault("extras", []).extend(names)
 
 
 def add_statement(table: Json, statement: Words) -> None:
     """Adds all that CREATE TABLE says to the parts that a catalogue has given."""
     parts = {name: definition(words) for name, words in table_parts(statement).items()}
     known = table.get("parts", {})
-    add_extras(table, parts={f"the definition of {name}" if name in known else name: parts[name] for name in parts})
+    add_details(table, parts={f"the definition of {name}" if name in known else name: parts[name] for name in parts})
 
 
 def position(number: int) -> int:

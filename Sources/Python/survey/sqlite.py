@@ -12,7 +12,7 @@ import files
 from large_tables import Table
 from place import Json, Place, Unreadable, label, lifetime
 from processes import inode
-from rows import add_extras, add_statement, checksums, definition, parse
+from rows import add_details, add_statement, checksums, definition, parse
 
 # Backups, caches, and what the system keeps for itself. The API is asked for what k3s has in its own database.
 NO_DATA = re.compile(
@@ -29,7 +29,7 @@ OF_TEXTS = ("_content", "_docsize")
 
 
 def has_usual_name(path: str) -> bool:
-    """Whether `schema: 3` compares it even if it is neither open nor in a data folder."""
+    """Whether it counts as an app's database even if it is neither open nor in a data folder."""
     usual = re.fullmatch(r"/(srv|opt|var/lib|var/www|home|data)/.*\.(db|sqlite3?)", path)
     return bool(usual) and path.count("/") <= 6 and not NO_DATA.search(path)
 
@@ -78,13 +78,12 @@ def read_virtual(place: Place, table: Json, database: sqlite3.Connection, sql: s
         module = f"fts5vocab(main, {name}, row)" if version[1] == "5" else f"fts4aux(main, {name})"
         database.execute(f"CREATE VIRTUAL TABLE {words} USING {module}")
         if database.execute(f"SELECT 1 FROM {words}").fetchone():
-            add_extras(table, ["has words in its index"])
+            add_details(table, ["has words in its index"])
         # Only an index that keeps no texts has to be compared by its words.
         if not re.search(r"""(?i)\bcontent\s*=\s*(''|"")""", sql):
             return
         source = f"(SELECT DISTINCT term FROM {words})"
     table |= read_rows(place, database, source, table["within"] + label(table))
-    table.setdefault("extras", []).append("rows")
 
 
 def keys_of(database: sqlite3.Connection, table: str) -> Json:
@@ -140,15 +139,15 @@ def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
 
 
 def read_file(item: Json, database: sqlite3.Connection) -> None:
-    add_extras(item, facts={name: str(database.execute(f"PRAGMA {name}").fetchone()[0]) for name in HEADER})
+    add_details(item, facts={name: str(database.execute(f"PRAGMA {name}").fetchone()[0]) for name in HEADER})
     # Reading the rows does not touch an index. The check cannot run if it needs a function of the app's own.
     with contextlib.suppress(sqlite3.DatabaseError):
         if database.execute("PRAGMA quick_check(1)").fetchone() == ("ok",):
-            add_extras(item, ["passes SQLite's quick_check"])
+            add_details(item, ["passes SQLite's quick_check"])
 
 
 def read_database(
-    place: Place, path: str, name: str, home: str, is_extra: bool = False, about: Json | None = None
+    place: Place, path: str, name: str, home: str, is_peripheral: bool = False, about: Json | None = None
 ) -> None:
     """Reads a database, unless it has been read under another name."""
     status = os.stat(path)
@@ -156,7 +155,7 @@ def read_database(
         return
     place.databases.add(inode(status))
     about = {"engine": "sqlite", "path": path, "machine": place.name} | (about or {})
-    keys: Json = {"facts": files.ownership(status), "trace": files.trace(place, path, status), "isExtra": is_extra}
+    keys: Json = {"facts": files.ownership(status), "trace": files.trace(place, path, status), "isPeripheral": is_peripheral}
     item = place.add("database", name, place=home, about=about, **keys)
     with place.reading(item, "table", "view", "sequence"):
         if not place.take("bytes", status.st_size):
@@ -172,7 +171,7 @@ def read(place: Place) -> None:
     """Reads the databases that are open, and those of the first survey, which may not be open now."""
     for one in place.earlier.values():
         if one["kind"] == "database" and one["place"] == place.name and is_database(path := one["name"]):
-            read_database(place, path, path, place.name, one["isExtra"])
+            read_database(place, path, path, place.name, one["isPeripheral"])
     for process in place.processes.values():
         for name in process.descriptors.values():
             path = f"/proc/{process.pid}/root{name}"

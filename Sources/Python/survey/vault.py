@@ -171,7 +171,7 @@ def read_secrets(place: Place, vault: Vault, mount: Json, is_versioned: bool) ->
         elif has_value(metadata := vault.ask("GET", f"{path}metadata/{secret}")):
             own = parts({name: metadata.get(name) for name in OF_A_SECRET}, {})
             own |= dict.fromkeys(key_names(vault.ask("GET", f"{path}subkeys/{secret}").get("subkeys")), "")
-            place.add_within(mount, "secret", path + secret, parts=own, extras=list(own))
+            place.add_within(mount, "secret", path + secret, parts=own)
 
 
 def without_own_address(record: Json, vault: Vault) -> Json:
@@ -193,7 +193,7 @@ def read_records(place: Place, vault: Vault, mount: Json, accessors: dict[str, s
     names = accessors | {record["id"]: path for path, record in records.items() if "id" in record}
     for path, record in records.items():
         if record:
-            item = place.add_within(mount, "definition", f"of {path}", parts=parts(record, names), isExtra=True)
+            item = place.add_within(mount, "definition", f"of {path}", parts=parts(record, names), isPeripheral=True)
             if place.is_for_change:
                 settings = {f"setting {name}": value for name, value in record.items() if not PASSING.fullmatch(name)}
                 plain_values.add(item, plain_values.of_fields(settings))
@@ -208,7 +208,7 @@ def read_server(place: Place, vault: Vault, server: str) -> None:
     accessors = {mount["accessor"]: path for path, mount in logins.items()}
     for path, mount in (vault.mounts | logins).items():
         own = parts({name: mount.get(name) for name in OF_A_MOUNT}, {})
-        keys: Json = {"facts": {"type": mount["type"]}, "parts": own, "extras": list(own)}
+        keys: Json = {"facts": {"type": mount["type"]}, "parts": own}
         item = place.add("mount", path, place=VAULT, server=server, **keys)
         if mount["type"] == "kv":
             read_secrets(place, vault, item, is_versioned=(mount.get("options") or {}).get("version") == "2")
@@ -218,7 +218,7 @@ def read_server(place: Place, vault: Vault, server: str) -> None:
 
 def read(place: Place) -> None:
     if address := os.environ.get("VAULT_ADDR") or os.environ.get("BAO_ADDR") or place.request.get("vault"):
-        item = place.add("server", "Vault", place=VAULT, isExtra=True)
+        item = place.add("server", "Vault", place=VAULT, isPeripheral=True)
         with place.reading(item, "mount", "policy", "secret", "definition"):
             read_server(place, vault := Vault(address), label(item))
             if vault.ask("LIST", "sys/namespaces", empty=(403, 404)).get("keys"):

@@ -45,10 +45,8 @@ package struct ContainerImage: Sendable {
         let maker = LayerMaker(cache: builder.cache, progress: progress, ids: ids)
         let debian = try await maker.debian(image)
         var entries = debian + [try await maker.user(image.user, over: debian)]
-        if image.isStockServer { entries.append(try await maker.server(of: builder.plan, over: debian)) }
-        if image.hasOwnIndex {
-            entries.append(try await maker.offers(of: image, over: debian))
-        }
+        entries.append(try await maker.server(over: debian))
+        entries.append(try await maker.offers(of: image, over: debian))
         if let folder = image.programs { entries.append(try await maker.programs(in: folder)) }
         self.ids = ids
         self.entries = entries
@@ -79,7 +77,7 @@ package struct ContainerImage: Sendable {
 
         /// The tree of a release, and the layer with the image's own packages if it has any.
         func debian(_ image: DebianImage) async throws -> [CacheEntry] {
-            let stock = image.isStockServer ? DebianImage.stockPackages : []
+            let stock = DebianImage.stockPackages
             let arguments = [image.suite] + stock
             let release = try await layer(
                 "image", of: "\(arguments) \(Scripts.recipe)", step: "build the machines' image"
@@ -100,13 +98,10 @@ package struct ContainerImage: Sendable {
                 "user", by: PackageResources.user_sh, [name], over: debian, step: "add the user to the image")
         }
 
-        func server(of plan: LabPlan, over debian: [CacheEntry]) async throws -> CacheEntry {
+        func server(over debian: [CacheEntry]) async throws -> CacheEntry {
             try await changes(
-                "server", by: PackageResources.server_sh,
-                [LabPlan.gateway, LabPlan.operatorAddress]
-                    + (plan.hasStockSSHServer ? ["--stock-sshd"] : []),
-                over: debian,
-                step: "give the image a server's settings")
+                "server", by: PackageResources.server_sh, [LabPlan.gateway, LabPlan.operatorAddress],
+                over: debian, step: "give the image a server's settings")
         }
 
         func offers(of image: DebianImage, over debian: [CacheEntry]) async throws -> CacheEntry {

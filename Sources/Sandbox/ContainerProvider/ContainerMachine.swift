@@ -130,7 +130,7 @@ actor ContainerMachine: SharedKernelMachine {
         let layers: [String], disk: String, plain: [String]
         let name: String, address: String, hardwareAddress: String, isPluggedIn: Bool
         let hosts: String, cgroup: String, smallDisks: [String]
-        let hardware: Hardware?
+        let hardware: Hardware
         let shared: SharedDisk?
 
         struct Hardware: Encodable { let memoryMB: Int, cpus: Int }
@@ -166,7 +166,7 @@ actor ContainerMachine: SharedKernelMachine {
             layers: files.layers, disk: files.disk, plain: files.plain, name: name, address: spec.address,
             hardwareAddress: spec.hardwareAddress, isPluggedIn: isPluggedIn, hosts: site.plan.hostsFile,
             cgroup: cgroup["system"].path, smallDisks: smallDisks.folders,
-            hardware: site.plan.hasStockServers ? .init(memoryMB: spec.memoryMB, cpus: spec.cpus) : nil,
+            hardware: .init(memoryMB: spec.memoryMB, cpus: spec.cpus),
             shared: SharedDisk(at: site))
         return try smallDisks.entering
             + scripts.machine(verb, String(decoding: JSONEncoder().encode(boot), as: UTF8.self))

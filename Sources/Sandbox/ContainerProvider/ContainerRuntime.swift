@@ -16,13 +16,13 @@ struct ContainerRuntime: Runtime {
 
     /// Finds a cgroup first, so that a host without one fails before an image is built.
     init(for builder: CheckpointBuilder) async throws {
-        enforcesLimits = provider.enforcesLimits(limitsContainers: builder.plan.limitsContainers)
+        enforcesLimits = provider.enforcesLimits
         cgroup = try await ControlGroup.delegated(withControllers: enforcesLimits)
         files = try await ContainerImage(for: builder)
     }
 
     init(files: ContainerImage) async throws {
-        enforcesLimits = provider.enforcesLimits(limitsContainers: true)
+        enforcesLimits = provider.enforcesLimits
         cgroup = try await ControlGroup.delegated(withControllers: enforcesLimits)
         self.files = files
     }

@@ -34,7 +34,7 @@ def shrink(recording):
     looks = [record["history"][name] for name in ("afterBackup", "beforeFault", "afterFault")]
 
     def part(item):
-        if item["isExtra"] and "trace" in item and item["kind"] != "database" and item["name"] != "/":
+        if item["isPeripheral"] and "trace" in item and item["kind"] != "database" and item["name"] != "/":
             return item["place"], item["within"] or f"{item['kind']} {item['name']}"
         return (item["place"], item["within"], item["name"]) if item.get("count", 0) > MOST_ROWS else None
 

@@ -118,16 +118,14 @@ def test_a_slow_section_breaks_only_after_changes_and_only_its_last_pass_is_time
     assert case["result"] == "passed" and "seen to change nothing" in case.notes
 
 
-@pytest.mark.parametrize(("schema", "unwarned"), [(4, "failed"), (3, "passed")])
-def test_once_needs_a_warning(new_project, schema, unwarned):
+def test_once_needs_a_warning(new_project):
     project = new_project(LAB)
     once, block = "\n\n<!-- drillctl: once: It makes a folder. -->", f"mkdir ~/restore\n{RESTORE}"
     write_sections(project, Careful=[(f"It is quick. Never do it twice.{once}", block)], Once=[(once, block)])
-    project.edit(PROFILE, "schema: 4", f"schema: {schema}")
     project.drillctl("run", "Careful", "Once", "--bad-night", "--case", OVER)
     warned, silent = (cases(project)[drill, OVER] for drill in ("Careful", "Once"))
     assert warned["result"] == "passed" and 'Its text says: "Never do it twice."' in warned.notes
-    assert silent["result"] == unwarned and "does not warn the reader" in silent.notes
+    assert silent["result"] == "failed" and "does not warn the reader" in silent.notes
 
 
 def test_mutate_lists_the_exemptions_that_are_not_needed(new_project):

@@ -53,12 +53,11 @@ def test_a_baseline_that_differs_is_counted_and_not_quoted(new_project):
     assert not any(b"hidden" in file.read_bytes() for file in case.folder.iterdir() if file.is_file())
 
 
-def test_schema_3_only_warns(new_project):
+def test_lost_data_fails_under_schema_3_too(new_project):
     project = new_project(LAB)
     project.edit(PROFILE, "schema: 4", "schema: 3")
-    printed = project.drillctl("run", "NewKey")
-    assert project.cases()["key deleted"]["result"] == "passed"
-    assert "With `schema: 4`, case `key deleted` would fail" in printed
+    project.drillctl("run", "NewKey")
+    assert project.cases()["key deleted"].said.startswith("failed: box: file /etc/diary/key has different content")
 
 
 def test_a_change_that_keeps_size_and_time_fails(new_project):

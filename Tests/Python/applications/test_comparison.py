@@ -89,6 +89,5 @@ def test_a_change_fails_for_a_new_fault_only_and_leaves_losses_to_the_judges(lab
     lab.admin.update(status="disabled", error=["no such middleware"])
     lab.answers["/admin/"] = [200]
     assert lab.judged(Purpose.CHANGE) == [f"Traefik has disabled the route {ADMIN}: no such middleware"]
-    assert lab.judged(Purpose.LENIENT_CHANGE) == [] and "`schema: 4`" in lab.notes[0]
     comparison.before_change(lab)
     assert lab.judged(Purpose.CHANGE) == []

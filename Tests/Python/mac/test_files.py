@@ -8,7 +8,7 @@ LISTS_FILES = "find . -path ./.git -prune -o ! -type d -printf '%P\\0' | LC_ALL=
 
 
 def infrastructure(mac):
-    files = {"RECOVERY_MAP.md": "map\n", "drills/home/profile.yml": "schema: 1\n", ".gitignore": ".env\nsecrets/\n"}
+    files = {"RECOVERY_MAP.md": "map\n", "drills/home/profile.yml": "schema: 4\n", ".gitignore": ".env\nsecrets/\n"}
     return mac.repository(mac.home / "my infra", files)
 
 
@@ -96,7 +96,7 @@ def test_what_a_command_writes_comes_back_but_never_over_an_edit(mac):
 
     mac.git(infra, "checkout", "drills")
     mac.in_vm("cat RECOVERY_MAP.md drills/home/profile.yml")
-    assert mac.run(mac.drillctl, "map", "check", cwd=infra).stdout == "edited meanwhileschema: 1\n"
+    assert mac.run(mac.drillctl, "map", "check", cwd=infra).stdout == "edited meanwhileschema: 4\n"
     assert mac.calls("make") == ["make install"]
 
 

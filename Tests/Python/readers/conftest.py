@@ -63,7 +63,7 @@ class Machine(Isolation):
         """Surveys it as the engine does: each reading but the first is told what the first has found."""
         request = {"place": "box", "readers": readers, "seconds": 60, "folders": [], "claims": {}, "installed": []}
         if self.first is not None:
-            blank = {"within": "", "about": {}, "isExtra": False, "isWhole": False}
+            blank = {"within": "", "about": {}, "isPeripheral": False, "isWhole": False}
             known = [one for one in self.first.values() if one.get("about") or one["kind"] == "secret"]
             request["earlier"] = [blank | one for one in known]
         reading = Reading(json.loads(self.survey(request | more)))

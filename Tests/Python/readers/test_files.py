@@ -52,7 +52,7 @@ def test_under_data_each_file_counts(machine):
     machine.run("mkdir -p /srv/home/{tmp,logs}; echo a | tee /srv/home/{tmp/thesis.odt,logs/ship.csv,audit.log}")
     lost = machine.losses("rm /srv/home/{tmp/*,logs/*,audit.log}", "folders", folders=["/srv/home"])
     assert lost == {f"file /srv/home/{name}": ["all"] for name in ("tmp/thesis.odt", "logs/ship.csv", "audit.log")}
-    assert all(machine.first[name]["isExtra"] for name in lost)
+    assert all(machine.first[name]["isPeripheral"] for name in lost)
     machine.run("cd /srv/home; echo a | tee grown.log other.log")
     lost = machine.losses("cd /srv/home; echo b >>grown.log; echo b >other.log", "folders", folders=["/srv/home"])
     assert lost == {"file /srv/home/other.log": ["content"]}

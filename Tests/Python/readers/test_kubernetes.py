@@ -195,7 +195,7 @@ def test_a_loss_is_named_by_its_object_and_field_and_has_no_content(cluster):
         "secret shop/login": ["data.password"],
         "application shop/root": ["prunes"],
     }
-    assert all(machine.first[name]["isExtra"] for name in lost)
+    assert all(machine.first[name]["isPeripheral"] for name in lost)
     assert machine.first["definition of Deployment shop/web"]["within"] == "workload shop/web"
     assert not re.search(f"hunter222|{base64.b64encode(b'hunter222').decode()}", json.dumps(machine.first))
 

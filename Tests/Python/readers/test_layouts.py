@@ -86,7 +86,7 @@ def test_the_lock_of_an_installer_must_stay_and_that_of_a_process_need_not(machi
     machine.run("mkdir /srv/erp; cd /srv/erp; touch install.lock; echo 1 >cron.lock")
     claims = {"erp/documents": {"volume": "pv", "path": "/srv/erp", "node": ""}}
     (name,) = machine.losses("rm /srv/erp/*", reader, claims=claims, installed=["/usr"])
-    assert name.endswith("install.lock") and machine.first[name]["isExtra"]
+    assert name.endswith("install.lock") and machine.first[name]["isPeripheral"]
 
 
 def test_a_restore_may_leave_its_command_among_the_settings_of_postgresql(machine):

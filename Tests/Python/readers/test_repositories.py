@@ -36,14 +36,13 @@ def test_each_ref_must_keep_all_that_it_reaches_in_whatever_files(machine, chang
     assert found.get("repository /srv/a/.git", []) == lost
 
 
-def test_large_files_and_submodules_count_only_from_schema_4_on(machine):
+def test_large_files_and_submodules_count(machine):
     machine.run(f"""{SETTINGS} git init -q /tmp/b; git -C /tmp/b commit -qm b --allow-empty
         git init -q /srv/a; cd /srv/a; git submodule add /tmp/b
         git lfs track film; echo a >film; git add .; git commit -qm a""")
     found = machine.losses("cd /srv/a/.git; rm -r lfs modules/b/objects/??", "folders", folders=["/srv/a"])
     lost = set(found["repository /srv/a/.git"])
     assert {"LFS object 87428fc522", f"{OBJECTS} in submodule b"} <= lost
-    assert lost <= set(machine.first["repository /srv/a/.git"]["extras"])
 
 
 class Git(generator.Subject):

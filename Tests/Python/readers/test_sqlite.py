@@ -32,7 +32,7 @@ def test_an_empty_index_is_seen_and_so_is_a_table_whose_name_begins_like_it(mach
 def test_one_is_found_under_any_name_and_behind_many_folders(machine):
     machine.run("mkdir -p /srv/a/{1..2100}\n" + sql(NOTES, "/srv/z/store") + sql(NOTES, "/srv/z/vault.db"))
     read = machine.read("files")
-    assert read["database /srv/z/store"]["isExtra"] and not read["database /srv/z/vault.db"]["isExtra"]
+    assert read["database /srv/z/store"]["isPeripheral"] and not read["database /srv/z/vault.db"]["isPeripheral"]
 
 
 def test_a_damaged_one_says_why_it_was_not_read(machine):

@@ -194,7 +194,7 @@ def test_roles_settings_and_keys_are_named_and_a_login_or_a_rotation_loses_nothi
         "definition of identity/entity/name/ann": ["setting direct_group_ids", "setting group_ids"],
         "definition of database/roles/app": ["all"],
     }
-    assert "key password" in before["secret kv-v2/db"]["extras"] and "hunter222" not in json.dumps(before)
+    assert "hunter222" not in json.dumps(before)
 
 
 def test_a_deleted_secret_is_lost_although_it_is_still_listed(vault):

@@ -200,15 +200,14 @@ def test_a_field_without_effect_is_named():
     ]
 
 
-@pytest.mark.parametrize("is_schema_4", [True, False])
-def test_a_refusal_fails_under_schema_4_and_is_a_note_before(is_schema_4):
-    project = SimpleNamespace(follows_secrets=is_schema_4, applied=[], stand_ins={"kinds": [], "secrets": {}})
+def test_a_refusal_fails():
+    project = SimpleNamespace(applied=[], stand_ins={"kinds": [], "secrets": {}})
     leases.judge(Cluster(auth(), static(vaultAuthRef="lgoin")), project, [], findings := Findings(), helps=False)
     said = [
         "VaultStaticSecret shop/config: its vaultAuthRef names shop/lgoin, but there is no such VaultAuth "
         "(found: shop/login); production's operator refuses this too"
     ]
-    assert (findings.failing, findings.notes) == ((said, []) if is_schema_4 else ([], said))
+    assert (findings.failing, findings.notes) == (said, [])
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ import Testing
     @Test func machinesAreStoppedBeforeTheHostsDiskIsFull() async throws {
         try await TinyLab.with { _, one, two in
             let disk = HostDisk()
-            let watch = DiskWatch(of: [one, two], boundMB: nil, freeMB: disk.read)
+            let watch = DiskWatch(of: [one, two], boundMB: 2048, freeMB: disk.read)
             let watching = Task { await watch.run() }
             defer { watching.cancel() }
             try await disk.show(50_000)

@@ -47,14 +47,6 @@ struct CasePhasesTests {
         #expect(verdict.result == .unproven && verdict.cause == .notConfirmed)
     }
 
-    @Test func `an older schema warns, and has no second backup and no boot`() async throws {
-        let (verdict, done) = try await FakeLab.drill("rm broken cron.service") { scenario, _ in
-            scenario.rules?.schema = .two
-        }
-        #expect(verdict.result == .passed && done == "backup")
-        #expect(verdict.warnings?.first?.hasSuffix("as before: `box: unit cron.service`.") == true)
-    }
-
     @Test func `what is declared or switched off is in the verdict`() async throws {
         let (verdict, done) = try await FakeLab.drill("rm broken cron.service") { scenario, _ in
             scenario.rules?.mayDiffer = ["box: unit cron.*"]

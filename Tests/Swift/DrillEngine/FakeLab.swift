@@ -138,7 +138,7 @@ struct FakeLab: SurveyedSystem, Baseline {
         scenario.backup = .init(stores: ["rows"], productionInterval: nil) {
             try await shell("cat rows >copy; echo backup >>done")
         }
-        scenario.rules = RecoveryRules(schema: .three)
+        scenario.rules = RecoveryRules()
         return scenario
     }
 
@@ -166,7 +166,6 @@ struct FakeLab: SurveyedSystem, Baseline {
     }
 
     var probes: [(name: String, check: @Sendable () async throws -> Void)] { [] }
-    var mustBeginCalm: Bool { true }
     var manualSteps: ManualSteps { ManualSteps(in: sandbox) { _ in } }
     func operatorRoot(isDrilled: Bool) -> OperatorRoot { OperatorRoot(home: sandbox.shared) }
     func services(since seconds: Double, onlyDeaths: Bool) -> [Service] { [] }

@@ -98,7 +98,7 @@ struct QuietRunTests {
             surveys.plainRequests = one.requests ? ["R.md:3"] : []
             var record = CaseRecord(
                 Verdict(drill: "Drill", case: one.lacks, started: Timestamp(.distantPast)))
-            (record.rules, record.survey) = (RecoveryRules(schema: .three), surveys)
+            (record.rules, record.survey) = (RecoveryRules(), surveys)
             (record.backedUp, record.confirmed, record.healthy) = (one.backup.map { _ in 1 }, 2, 3)
             (record.section.isFollowed, record.section.hasSucceededStep) = (true, true)
             record.ledger.readings = [try .init(.recovered, at: 4, of: Data())]

@@ -6,7 +6,7 @@ import Testing
 @testable import Judges
 @testable import Questions
 
-/// Judges recorded answers and outages again, with declarations, another schema or another host.
+/// Judges recorded answers and outages again, with declarations or another host.
 struct AnswersCheckTests {
     private func replay(_ name: String, _ edit: (inout CaseRecord) -> Void = { _ in }) async throws -> Verdict
     {
@@ -27,13 +27,6 @@ struct AnswersCheckTests {
     @Test func `a declared outage has a limit too`() async throws {
         #expect(
             try await replay("post-long-outage") { $0.rules?.mayDiffer = ["outage: 1m"] }.cause == .outage)
-    }
-
-    @Test(arguments: ["books-second-page", "books-long-lock"])
-    func `an older schema only warns`(name: String) async throws {
-        let found = try await replay(name) { $0.change?.schema = .three }
-        #expect(found.result == .passed, "\(found.reason)")
-        #expect(found.warnings?.contains { $0.hasPrefix("With `schema: 4`, the change would fail") } == true)
     }
 
     @Test(arguments: [("books-long-lock", Verdict.Cause.host), ("books-no-login", .answers)])

@@ -95,14 +95,4 @@ struct BusinessTests {
         let notes = Ruling.verdict(on: record).notes ?? []
         #expect(notes.contains { $0.contains("`logins`") && $0.contains("http://office/") } != hasEntry)
     }
-
-    @Test(arguments: ["erp-missing-module", "erp-revoked", "erp-other-database"])
-    func `an older schema only warns`(name: String) async throws {
-        var record = try await ReplayTests.record(name)
-        record.change?.schema = .three
-        let verdict = Ruling.verdict(on: record)
-        #expect(verdict.result == .passed)
-        #expect(
-            verdict.warnings?.contains { $0.hasPrefix("With `schema: 4`, the change would fail") } == true)
-    }
 }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Judges
 
-/// Judges recorded changes again, with other declarations, another schema or another base.
+/// Judges recorded changes again, with other declarations or another base.
 struct ChangeCheckTests {
     private func replay(_ name: String, _ edit: (inout CaseRecord) throws -> Void = { _ in }) async throws
         -> Verdict
@@ -30,13 +30,6 @@ struct ChangeCheckTests {
         let found = try await replay(name) { $0.rules?.mayDiffer = entries }
         #expect(found.result == .passed, "\(found.reason)")
         #expect(found.change?.mayDiffer == entries && found.change?.count(of: .declared) == entries.count)
-    }
-
-    @Test(arguments: ["cascade", "empty-dump", "next-boot", "locked-out", "other-playbook"])
-    func `an older schema only warns`(name: String) async throws {
-        let found = try await replay(name) { $0.change?.schema = .three }
-        #expect(found.result == .passed, "\(found.reason)")
-        #expect(found.warnings?.contains { $0.hasPrefix("With `schema: 4`, the change would") } == true)
     }
 
     @Test(arguments: [(0, Verdict.Result.passed), (1, .failed)])

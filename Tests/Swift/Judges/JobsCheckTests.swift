@@ -5,7 +5,7 @@ import Testing
 
 @testable import Judges
 
-/// Judges the jobs of recorded cases again, with other times, declarations and schemas.
+/// Judges the jobs of recorded cases again, with other times and declarations.
 struct JobsCheckTests {
     private static let day = 86_400.0
 
@@ -26,12 +26,6 @@ struct JobsCheckTests {
         let declared = try await replay(name) { $0.rules?.mayDiffer = [entry] }
         #expect(
             declared.result == .passed && declared.change?.count(of: .declared) == 1, "\(declared.reason)")
-    }
-
-    @Test(arguments: ["apply-reminders", "apply-yearly-backup", "apply-night-cleaner"])
-    func `an older schema only warns`(name: String) async throws {
-        let found = try await replay(name) { $0.change?.schema = .three }
-        #expect(found.result == .passed && found.warns("With `schema: 4`, the change would fail"))
     }
 
     @Test func `a job that fails in the base too is not blamed on the change`() async throws {

@@ -18,7 +18,7 @@ struct MeasuredOutageTests {
         record.draft.add(.init(name: "applied", holds: true, seen: ""))
         record.draft.probeFailedSeconds = ["applications": 19.7]
         record.ledger.readings = [try .init(.recovered, at: 30, of: Data())]
-        record.change = ChangeRecord(schema: .four, drills: [:], fileCount: 1)
+        record.change = ChangeRecord(drills: [:], fileCount: 1)
         record.change?.clientProbes = pages
         record.change?.outages = down
         record.ledger.allowedOutage = 30

@@ -30,13 +30,17 @@ struct ReplayTests {
         return Dictionary(uniqueKeysWithValues: lists.joined().map { ($0.key, $0.value) })
     }
 
-    static func record(_ name: String) async throws -> CaseRecord {
+    private static func json(of name: String) async throws -> Data {
         let file = Self.folder.appending(path: "\(name).json.zst").path
         let unpacked = try await run(
             .name("zstd"), arguments: ["-dc", file], output: .bytes(limit: 64 << 20))
         try #require(
             unpacked.terminationStatus.isSuccess, "it is not recorded yet: make recordings FILTER=\(name)")
-        var record = try JSONDecoder().decode(CaseRecord.self, from: Data(unpacked.standardOutput))
+        return Data(unpacked.standardOutput)
+    }
+
+    static func record(_ name: String) async throws -> CaseRecord {
+        var record = try JSONDecoder().decode(CaseRecord.self, from: await json(of: name))
         guard var survey = record.survey else { return record }
         survey.plainRuns = survey.plainRuns.map(learning)
         for index in survey.readings.indices {
@@ -81,11 +85,18 @@ struct ReplayTests {
         for words in expected.warns ?? [] { #expect(warnings.contains(words)) }
     }
 
-    @Test func `a lost claim ends the checks only if it fails the change`() async throws {
-        var record = try await Self.record("charts-claim-name")
-        #expect(record.hasLostClaim)
-        record.change?.schema = .three
-        #expect(!record.hasLostClaim)
+    @Test func `a lost claim ends the checks`() async throws {
+        #expect(try await Self.record("charts-claim-name").hasLostClaim)
+    }
+
+    /// Up to version 1.9.0, a manifest with `schema: 3` set these keys to false, and both cases passed.
+    @Test(arguments: ["apply-cascade", "new-key"])
+    func `lost data fails a case that was recorded under schema 3`(name: String) async throws {
+        let recorded = String(decoding: try await Self.json(of: name), as: UTF8.self)
+        let older = recorded.replacing(/("isEnforced"|"accountsForDamage"): true/) { "\($0.1): false" }
+        try #require(older != recorded)
+        let found = Ruling.verdict(on: try JSONDecoder().decode(CaseRecord.self, from: Data(older.utf8)))
+        #expect(found.result == .failed && found.cause == .survey, "\(found.reason)")
     }
 
     /// A pass, and the most common ways not to pass.
@@ -194,25 +205,6 @@ struct ReplayTests {
         let files = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)
         let recordings = files.filter { !$0.hasSuffix(".yml") }
         #expect(try Set(recordings) == Set(Self.cases().keys.map { "\($0).json.zst" }))
-    }
-
-    @Test(arguments: [
-        ("log-not-seen", "`log deleted` would be unproven"), ("new-key", "`key deleted` would fail"),
-    ])
-    func `schema 3 only warns of what schema 4 demands`(name: String, words: String) async throws {
-        let found = try await replay(name) { $0.schema = .three }
-        #expect(
-            found.result == .passed
-                && found.warnings?.first?.hasPrefix("With `schema: 4`, case \(words)") == true)
-    }
-
-    @Test func `schema 2 only warns of any difference`() async throws {
-        let found = try await replay("sequence-behind") { $0.schema = .two }
-        #expect(found.result == .passed)
-        #expect(
-            found.warnings?.first?.hasPrefix("With `schema: 3`, case `dropped` would fail: db: sequence")
-                == true
-        )
     }
 
     @Test func `a baseline command stands in for a reader, but hides no difference`() async throws {

@@ -109,8 +109,7 @@ struct RulingTests {
             survey.history.afterFault.unread = [
                 .timeout(of: "its files", in: "box")
             ]
-            ($0.survey, $0.rules) = (survey, RecoveryRules(schema: .three))
-            $0.rules?.schema = .four
+            ($0.survey, $0.rules) = (survey, RecoveryRules())
         }
         #expect(found.said.hasPrefix("unproven: a reading ran out of time: box: its files"))
     }

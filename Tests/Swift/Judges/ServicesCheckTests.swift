@@ -85,12 +85,10 @@ struct ServicesCheckTests {
         }
     }
 
-    @Test func `a declaration and an older schema let a dead service pass, and say so`() async throws {
+    @Test func `a declaration lets a dead service pass, and is listed`() async throws {
         let dead = Self.worker(.died, started: true)
         let declared = try await verdict(nil, dead) { $0.rules?.mayDiffer = [Self.label] }
         #expect(declared.result == .passed && declared.change?.count(of: .declared) == 1)
-        let older = try await verdict(nil, dead) { $0.change?.schema = .three }
-        #expect(older.result == .passed && older.warnings?.first?.hasPrefix("With `schema: 4`") == true)
     }
 
     @Test func `a service that lacks a file of production is unproven`() async throws {
@@ -102,9 +100,7 @@ struct ServicesCheckTests {
 
     @Test func `a recovery fails if a service that it has started is dead`() async throws {
         func recovery(leaving state: ServiceStatus.State) async throws -> Verdict {
-            try await verdict(nil, Self.worker(state, started: true), in: "right-database") {
-                $0.rules?.schema = .four
-            }
+            try await verdict(nil, Self.worker(state, started: true), in: "right-database")
         }
         let dead = try await recovery(leaving: .died)
         #expect(dead.result == .failed && dead.reason.contains("worker.service has died"))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Judges
 
-/// Judges recorded changes of charts again, with declarations, another schema or another base.
+/// Judges recorded changes of charts again, with declarations or another base.
 struct WorkloadCheckTests {
     private func replay(_ name: String, _ edit: (inout CaseRecord) throws -> Void = { _ in }) async throws
         -> Verdict
@@ -20,13 +20,6 @@ struct WorkloadCheckTests {
         let found = try await replay(name) { $0.rules?.mayDiffer = entries }
         #expect(found.result == .passed, "\(found.reason)")
         #expect(found.change?.count(of: .declared) == 1)
-    }
-
-    @Test(arguments: ["liveness", "restart-target", "network-policy"])
-    func `an older schema only warns`(name: String) async throws {
-        let found = try await replay(name) { $0.change?.schema = .three }
-        #expect(found.result == .passed, "\(found.reason)")
-        #expect(found.warnings?.contains { $0.hasPrefix("With `schema: 4`, the change would") } == true)
     }
 
     @Test func `a lease that the base has not renewed either is not blamed on the change`() async throws {

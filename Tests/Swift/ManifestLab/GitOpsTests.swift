@@ -12,7 +12,7 @@ import Testing
 /// A manifest that names the built-in base, and what is said about Argo CD's Applications.
 struct GitOpsTests {
     private static let manifest = """
-        schema: 3
+        schema: 4
         root: ../..
         base: one-node
         gitops:

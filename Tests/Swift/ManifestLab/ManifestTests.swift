@@ -12,7 +12,7 @@ import Testing
 /// A small profile in a temporary folder.
 final class ProfileFixture {
     static let manifest = """
-        schema: 1
+        schema: 4
         production: {networks: [203.0.113.0/24]}
         machines:
           web: {aliases: [web.home]}
@@ -77,7 +77,7 @@ struct ManifestTests {
     @Test(arguments: [
         ("machines:", "machins:", "3: unknown key `machins`; did you mean `machines`?"),
         (
-            "schema: 1", "schema: 5\nnew: key",
+            "schema: 4", "schema: 5\nnew: key",
             "1: schema: this version reads schemas 1 to 4 only; install a newer one"
         ),
         ("2GiB", "lots", "5: machines.db.memory: expected a size such as 512MiB or 2GiB, found `lots`"),

@@ -42,8 +42,6 @@ struct DraftTests {
         _ = try await repository.project.refresh()
         #expect(try repository.text("drills/sandbox/inventory.yml") == first)
 
-        try repository.editManifest("schema: 4", to: "schema: 1")
-        #expect(try repository.profile().manifest.addressesInFiles == ["198.51.100.11": "10.77.0.1"])
     }
 
     @Test func productionsPortAndJumpHostBesideAPlaybookDoNotCount() async throws {

@@ -101,11 +101,6 @@ struct FirstBuildTests {
         let problem = try await repository.check().problems.first ?? ""
         #expect(
             problem.hasPrefix("site.yml:3: k3s needs cgroup controllers") == (ResourceLimits.obstacle != nil))
-        try repository.editManifest("schema: 4", to: "schema: 2")
-        #expect(
-            try await repository.check().notes.contains(
-                "site.yml:3: k3s needs cgroup controllers; set `schema: 3`, or run on VMs with `needs: [own-kernel]`"
-            ))
     }
 
     @Test(arguments: [

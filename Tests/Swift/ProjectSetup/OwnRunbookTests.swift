@@ -45,8 +45,6 @@ struct OwnRunbookTests {
         }
         #expect(try reasons() == [])
         #expect(try repository.profile().runbookSettings.lab.groups.contains("web"))
-        try repository.editManifest("schema: 4", to: "schema: 2")
-        #expect(try reasons().count { $0.contains("with `schema: 3`") } == 3)
     }
 
     @Test func aLargeFolderIsCopiedOnlyIfAnsibleMayNeedIt() throws {

@@ -35,9 +35,56 @@ struct PlayCheckTests {
             problems.first == "site.yml:3: a container cannot set vm.swappiness; run on VMs with "
                 + "`needs: [own-kernel]`, or add sysctl to `ansible.leaveOut`")
 
-        try repository.editManifest("schema: 4", to: "schema: 1")
-        let older = try await repository.check()
-        #expect(older.problems == [] && older.notes == problems)
+    }
+
+    @Test func linesThatRelyOnAProxyAreNamed() async throws {
+        let repository = try UsersRepository(
+            tasks: "shell: . /etc/drill-downloads.env", "debug: {msg: '{{ ansible_env.https_proxy }}'}",
+            "debug: {msg: '{{ ansible_env.http_proxy | default(omit) }}'}",
+            "{command: /bin/true, environment: {http_proxy: ''}}",
+            and: ["README.md": "We once used /etc/drill-downloads.env.\n"])
+        try await repository.initialize()
+        try repository.editManifest("# downloads:", to: "downloads: {hosts: a.test} #")
+        let found = try await repository.check()
+        let advice = "since each host under `downloads` is reached by its name"
+        #expect(
+            found.problems == ["site.yml:3: a sandbox has no /etc/drill-downloads.env; remove it, \(advice)"])
+        #expect(
+            found.notes.filter { $0.contains("_proxy") }
+                == ["site.yml:4: a sandbox does not set https_proxy; let it be empty, \(advice)"])
+    }
+
+    @Test func aSourceThatIsEmptyWhilePlaysRunIsNamed() async throws {
+        let repository = try UsersRepository(
+            tasks: "{copy: {src: 'docs/{{ item }}.md', dest: /a}, loop: [help]}",
+            "copy: {src: docs/named.md, dest: /b}", "copy: {src: docs, dest: /c}",
+            and: ["docs/help.md": "Help\n", "docs/named.md": "Named\n"])
+        try await repository.initialize()
+        let problems = try await repository.check().problems
+        #expect(
+            problems.map { $0.prefix { $0 != ";" } } == ["site.yml:3: docs/help.md is empty while plays run"])
+    }
+
+    @Test(arguments: [
+        ("{run: journalctl -u app | grep PANIC}", true), ("{run: grep -q ERROR /var/log/app.log}", true),
+        ("{run: kubectl -n shop logs app | grep full}", true), ("{run: test -e /srv/logs/gone}", false),
+        ("{run: journalctl -u app | grep PANIC, history: true}", false),
+        ("{run: journalctl -u app --since -2s | grep PANIC, history: false}", false),
+    ])
+    func aConfirmThatReadsALogNeedsHistory(confirm: String, isNamed: Bool) throws {
+        let repository = try UsersRepository(with: [
+            "drills/sandbox/profile.yml": """
+            schema: 1
+            production: {networks: [203.0.113.0/24]}
+            machines: {web: {}}
+            probes: {site: {run: "true"}}
+            drills: {Down: {cases: [{name: a, inject: {run: "true"}, confirm: \(confirm)}]}}
+            """
+        ])
+        let notes = try repository.profile().manifest.notesOnConfirms
+        #expect(
+            notes.map { $0.hasPrefix("profile.yml:5: ") && $0.hasSuffix("`history: true`") }
+                == (isNamed ? [true] : []))
     }
 
     @Test func tasksAreLeftOutByNameModuleOrTagAndAnEntryMustMatchOne() async throws {

@@ -128,9 +128,6 @@ struct UnderstandingTests {
         let start = "site.yml:3: dnf is for Fedora and RHEL, and the machines have Debian"
         #expect(try await repository.initialize().choices.contains { $0.hasPrefix("  but \(start)") })
         #expect(try await repository.check().problems.map { $0.hasPrefix(start) } == [true])
-        try repository.editManifest("schema: 4", to: "schema: 3")
-        let older = try await repository.check()
-        #expect(older.problems == [] && older.notes.contains { $0.hasPrefix(start) })
     }
 
     @Test func aBranchForAnotherFamilyIsNot() async throws {

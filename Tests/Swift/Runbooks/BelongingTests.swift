@@ -38,7 +38,7 @@ struct BelongingTests {
 
     @Test func aPathThatIsNowhereIsNamed() throws {
         let typedHere = try findings("ls /srv/bakups", isBuilt: true)
-        #expect(typedHere.map(\.weight) == [.question] && typedHere[0].message.has("neither"))
+        #expect(typedHere.map(\.weight) == [.undrillable] && typedHere[0].message.has("neither"))
         let typedThere = try findings("ssh pi1 ls /srv/bakups", isBuilt: true)
         #expect(
             typedThere.map(\.message) == [

@@ -45,7 +45,7 @@ struct OwnWordsTests {
     func aNameOfTheLabIsAPlace(words: String, machine: String) throws {
         let text = words + sh("rm -f /tmp/a")
         #expect(try findings(text).map(\.kind) == [.login])
-        #expect(try findings(text).map(\.weight) == [.warning])
+        #expect(try findings(text).map(\.weight) == [.undrillable])
         #expect(try suggested(text).typed() == ["\(machine): rm -f /tmp/a"])
     }
 
@@ -104,7 +104,7 @@ struct OwnWordsTests {
     @Test(arguments: [("- **full option**", "- **delta option**"), ("The quick way:", "The safe way:")])
     func twoOptionsAreAChoice(first: String, second: String) throws {
         let found = try findings(first + sh("ls /a") + second + sh("ls /b"))
-        #expect(found.map(\.kind) == [.alternative] && found.map(\.weight) == [.warning])
+        #expect(found.map(\.kind) == [.alternative] && found.map(\.weight) == [.undrillable])
     }
 
     @Test(arguments: [("//192.168.50.9/copies", true), ("nas:/copies", true), ("store:/copies", false)])

@@ -12,7 +12,7 @@ struct StructureTests {
 
     private func questions(_ text: String, _ settings: String = "") throws -> [RunbookFinding.Kind] {
         let findings = try wild(text, settings).checked().flatMap(\.findings).filter { !$0.isNote }
-        #expect(findings.allSatisfy { $0.weight == .question }, "\(findings)")
+        #expect(findings.allSatisfy { $0.weight == .undrillable }, "\(findings)")
         return findings.map(\.kind)
     }
 

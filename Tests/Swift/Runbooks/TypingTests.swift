@@ -101,7 +101,7 @@ import Testing
             ])
         #expect(try steps.map(\.input?.program) == [name, nil] && wild.isDrillable())
         let literal = try Wild(sh: script).checked().flatMap(\.findings)
-        #expect(literal.first?.kind == .login && literal.first?.weight == .blocking)
+        #expect(literal.first?.kind == .login && literal.first?.weight == .undrillable)
     }
 
     @Test(arguments: [

@@ -58,17 +58,17 @@ struct CellTests {
         #expect(fails(paid(1020).raising("balance", in: 0..<200)))
     }
 
-    @Test func `another cell of a changing column is named, and only schema 4 fails for it`() {
+    @Test func `another cell of a changing column is named`() {
         let (table, paid) = (Table(), Table().raising("balance", in: [0]))
         let found = table.compared(with: table.raising("balance", in: 0..<200), quietly: [paid])
         #expect(
             found.differences.summary
                 == "db: table account has other values of balance in 199 of its 200 rows")
-        #expect(found.hasOnlyOtherValues && found.withoutExtras.differences.isEmpty)
+        #expect(found.hasOnlyOtherValues)
         #expect(
-            table.compared(with: paid.raising("name", in: [0]), quietly: [paid]).withoutExtras.hasFindings)
+            table.compared(with: paid.raising("name", in: [0]), quietly: [paid]).hasFindings)
         let lost = table.compared(with: table.without(0), quietly: [paid])
-        #expect(lost.withoutExtras.hasFindings && !lost.hasOnlyOtherValues)
+        #expect(lost.hasFindings && !lost.hasOnlyOtherValues)
     }
 
     @Test func `a push may change one more row, as the push of a quiet run does`() {

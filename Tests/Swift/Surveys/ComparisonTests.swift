@@ -168,7 +168,6 @@ struct ComparisonTests {
             lab(users([1, 1, 1])), lab(users([1, 1, 1], [1, 1, 1], [2, 2, 2], [2, 2, 2]))
         )
         #expect(words(before, after) == ["db: table users has 1 row too often (database club)"])
-        #expect(SurveyComparison(from: before, to: after).withoutExtras.differences.isEmpty)
         #expect(words(before, after, Churn(from: before, to: after)).isEmpty)
     }
 

@@ -176,9 +176,8 @@ struct HiddenDataTests {
             losses(to: after).map { $0.hasPrefix("box: machine box: has files that could not") } == [true])
     }
 
-    @Test func `after a recovery, hidden data fails only the newest schema`() {
+    @Test func `after a recovery, hidden data is a difference`() {
         let found = SurveyComparison(from: lab(Pod()), to: lab(Pod(mounts: ["/data": nil])))
         #expect(found.differences.map(\.isHidden) == [true])
-        #expect(found.withoutExtras.differences.isEmpty)
     }
 }

@@ -13,7 +13,9 @@ struct ImpactTests {
         machine.about = ["boot": boot]
         let roots = ["/etc/app", "/srv/app", "/"].map { path in
             var root = Item(.folder, path, in: "box")
-            (root.about, root.trace, root.isExtra) = (["path": path, "machine": "box"], Trace(born: 1), true)
+            (root.about, root.trace, root.isPeripheral) = (
+                ["path": path, "machine": "box"], Trace(born: 1), true
+            )
             return root
         }
         return LabSurvey(items: [machine] + roots + items)
@@ -25,7 +27,7 @@ struct ImpactTests {
         -> Item
     {
         var file = Item(.file, path, in: "box")
-        (file.within, file.isExtra) = ("folder \(path.prefix(8))", true)
+        (file.within, file.isPeripheral) = ("folder \(path.prefix(8))", true)
         file.facts = ["content": content, "type": "file"]
         file.trace = Trace(
             born: born, written: written ?? born, size: 100, modified: modified * 1_000_000_000)
@@ -35,7 +37,7 @@ struct ImpactTests {
     /// A folder that a program rewrites, with these numbered files.
     private func log(_ files: UInt32..., born: Int = 1, of server: String? = nil) -> Item {
         var log = Item(.folder, "/srv/app/wal", in: "box")
-        (log.within, log.isExtra, log.isWhole, log.server) = ("folder /srv/app", true, true, server)
+        (log.within, log.isPeripheral, log.isWhole, log.server) = ("folder /srv/app", true, true, server)
         log.about = ["path": log.name, "digest": "\(files)"]
         log.trace = Trace(
             born: born, written: Int(files.last ?? 0),
@@ -46,7 +48,7 @@ struct ImpactTests {
     /// A folder that is judged by the names of its files.
     private func folder(like name: LabSurvey.Name, _ files: String...) -> Item {
         var folder = Item(.folder, "/srv/app/\(name)", in: "box")
-        (folder.within, folder.isExtra, folder.looksLike) = ("folder /srv/app", true, name)
+        (folder.within, folder.isPeripheral, folder.looksLike) = ("folder /srv/app", true, name)
         folder.trace = Trace(born: 0, files: Dictionary(uniqueKeysWithValues: files.map { ($0, []) }))
         return folder
     }
@@ -73,14 +75,13 @@ struct ImpactTests {
         Dictionary(uniqueKeysWithValues: comparison.accounts.map { ($0.subject, $0.state) })
     }
 
-    @Test func `a deleted file is back, different or declared, and only schema 4 fails for it`() {
+    @Test func `a deleted file is back, different or declared`() {
         let (before, other) = (lab(file("/etc/app/key")), lab(file("/etc/app/key", "b", born: 2)))
         #expect(compare(before, before).accounts.isEmpty)
         let restored = compare(before, atFault: lab(), lab(file("/etc/app/key", born: 2)))
         #expect(states(restored) == ["box: folder /etc/app": .back])
         let changed = compare(before, atFault: lab(), other)
         #expect(changed.differences.summary == "box: file /etc/app/key has different content")
-        #expect(changed.withoutExtras.differences.isEmpty)
         let declared = compare(before, atFault: lab(), other, allowing: ["box: folder /etc/app"])
         #expect(states(declared) == ["box: folder /etc/app": .declared])
     }
@@ -107,7 +108,7 @@ struct ImpactTests {
         for atFault in [lab(), lab(log(2)), lab(log(1, 3)), lab(overwritten)] {
             let found = compare(before, atFault: atFault, lab(log(2, 3)), churn: churn)
             #expect(found.differences.isEmpty && found.unseen.map(\.item.label) == [label])
-            #expect(states(found) == ["box: folder /srv/app": .notSeen] && found.withoutExtras.unseen.isEmpty)
+            #expect(states(found) == ["box: folder /srv/app": .notSeen])
         }
         #expect(
             compare(before, lab(log(7, born: 2)), churn: churn).unseen.count == 1, "the section replaced it")
@@ -259,7 +260,7 @@ struct ImpactTests {
         ]
         let found = compare(lab(), atFault: junk, junk)
         #expect(found.differences.summary == "box: file /etc/a.conf has different content")
-        #expect(!found.mayBeChance && found.withoutExtras.differences.isEmpty)
+        #expect(!found.mayBeChance)
         #expect(!compare(lab(), junk, allowing: ["box: folder /etc"]).hasFindings)
         #expect(!compare(lab(), junk, churn: Churn(from: lab(), to: junk)).hasFindings)
         #expect(!compare(lab(), junk) { $0.beforeFault = junk }.hasFindings)
@@ -292,7 +293,6 @@ struct ImpactTests {
         #expect(!byFault.hasFindings && byFault.tolerated.count == 1)
         let bySection = compare(before, emptied)
         #expect(bySection.differences.summary == "box: folder /srv/app/backup has lost monday, tuesday")
-        #expect(bySection.withoutExtras.differences.isEmpty)
     }
 
     @Test func `so is what the backup has made in a folder of any name, but not what the clients write`() {
@@ -340,7 +340,6 @@ struct ImpactTests {
         let edited = having(["data.mode": "b"])
         for after in [edited, having(["data.mode": "a", "data.more": "b"]), lab()] {
             #expect(compare(before, after).reasonToRestart == "\(place): \(kind.rawValue) pooler has changed")
-            #expect(compare(before, after).withoutExtras.reasonToRestart == nil)
         }
         #expect(
             compare(before, having(["data.mode": "a", "metadata.labels.team": "b"])).reasonToRestart == nil)

@@ -10,7 +10,7 @@ struct LabDataTests {
         _ kind: LabSurvey.Kind, _ name: String, owner: String = "app", worth: LabSurvey.Worth = .data
     ) -> Item {
         var item = Item(kind, "/srv/app/\(name)", in: "box")
-        (item.within, item.isExtra, item.worth) = ("folder /srv/app", true, worth)
+        (item.within, item.isPeripheral, item.worth) = ("folder /srv/app", true, worth)
         item.trace = Trace(born: 1, written: kind == .file ? 1 : nil)
         item.facts = ["owner": "\(owner):\(owner)"].merging(
             kind == .file ? ["size": "9", "content": name] : [:]
@@ -21,7 +21,7 @@ struct LabDataTests {
     private func lab(without gone: String...) -> LabSurvey {
         var (unit, root) = (Item(.unit, "app.service", in: "box"), Item(.folder, "/srv/app", in: "box"))
         unit.about = ["users": "app"]
-        (root.about, root.trace, root.isExtra) = (
+        (root.about, root.trace, root.isPeripheral) = (
             ["path": root.name, "machine": "box"], Trace(born: 1), true
         )
         let files = [

@@ -133,19 +133,6 @@ import Testing
             in: lab.project, exits: 2, saying: "`../pages` is not at SCRATCH/pages; clone it there")
     }
 
-    @Test func `with schema 1 no verdict is bound to a clone`() async throws {
-        let lab = try await SplitShop()
-        try await lab.sh(
-            """
-            sed -i 's/^schema: 2/schema: 1/; s|../pages}|../pages, to: "front:pages"}|' \(ShopSite.manifest)
-            git commit --quiet --all --message m && git push --quiet origin main
-            """, in: lab.project)
-        try await lab.edit("site.yml", in: lab.project)
-        try await lab.edit()
-        try lab.shop.drill()
-        try await lab.expectGate(in: lab.project, exits: 0)
-    }
-
     @Test func `a run says first what no drill can cure`() async throws {
         let lab = try await SplitShop { $0["drills/sandbox/parity.yml"]? += "    changeClasses: [ansible]\n" }
         try await lab.edit()

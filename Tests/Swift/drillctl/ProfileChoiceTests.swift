@@ -4,7 +4,7 @@ import Testing
 /// Commands in a checkout with two profiles: `lab`, and `shop`, which has a manifest.
 @Suite struct ProfileChoiceTests {
     private static let manifest = """
-        schema: 1
+        schema: 4
         production: {networks: [203.0.113.0/24]}
         machines: {web: {}}
         probes: {site: {run: "true"}}

@@ -5,10 +5,8 @@ import Testing
 @Suite struct RunbookJudgementTests {
     private static let service = "```sh\ncurl https://10.43.0.1\n```"
 
-    @Test(arguments: [1, 2])
-    func aStepInTheWrongPlaceStopsEveryRun(schema: Int) async throws {
+    @Test func aStepInTheWrongPlaceStopsEveryRun() async throws {
         let project = try await RunbookProject(
-            schema: schema,
             "On pi3:\n\n```sh\nhostname\n```\n\nThen run `kubectl rollout restart deploy/erp`.",
             settings: "reading: wide")
         let refused = try await project.objections("run", "Down")
@@ -17,29 +15,23 @@ import Testing
         #expect(try await project.objections("validate") == Array(refused.prefix(1)))
     }
 
-    @Test func anyOtherFindingStopsARunOnlyUnderSchema2() async throws {
-        let strict = try await RunbookProject(schema: 2, Self.service)
-        let refused = try await strict.objections("run", "Down")
+    @Test(arguments: 1...4) func aFindingStopsARunUnderEverySchema(schema: Int) async throws {
+        let project = try await RunbookProject(schema: schema, Self.service)
+        let refused = try await project.objections("run", "Down")
         #expect(refused.count == 1 && refused.first?.contains("10.43.0.1 is not a machine") == true)
-        #expect(try await strict.objections("validate") == refused)
+        #expect(try await project.objections("validate") == refused)
 
-        let lenient = try await RunbookProject(schema: 1, Self.service)
-        #expect(try await lenient.objections("validate").isEmpty)
-        let plan = try await lenient.plan()
-        #expect(plan.notes == refused.map { $0 + " (`schema: 2` would not start the drill)" })
     }
 
-    @Test func aQuestionStopsARunOnlyUnderSchema4() async throws {
+    @Test func aMachinesPathOnTheOperatorsSideStopsARun() async throws {
         let body = "```sh\ntail /var/log/archive.log\n```"
-        let refused = try await RunbookProject(schema: 4, body).objections("run", "Down")
+        let refused = try await RunbookProject(body).objections("run", "Down")
         #expect(refused.map { $0.hasSuffix("set `on: MACHINE`") } == [true])
-        let older = try await RunbookProject(schema: 3, body).plan()
-        #expect(older.notes == refused.map { $0 + " (`schema: 4` would not start the drill)" })
     }
 
     @Test func theVerdictSaysThatAStepIsLeftOut() async throws {
         let project = try await RunbookProject(
-            schema: 4, "```sh\ndate\n```\n\nClick Restore.\n\nThen:\n\n```sh\nid\n```")
+            "```sh\ndate\n```\n\nClick Restore.\n\nThen:\n\n```sh\nid\n```")
         #expect(
             try await project.plan().notes == [
                 "CLUSTER_RECOVERY.md: drilled only in part; not played: line 7; `drillctl runbook check` says why"
@@ -51,7 +43,7 @@ import Testing
         ("```sh\nssh 203.0.113.7 date\n```", ""),
     ])
     func aSettingAnswersAFinding(_ body: String, _ settings: String) async throws {
-        let project = try await RunbookProject(schema: 2, body, settings: settings)
+        let project = try await RunbookProject(body, settings: settings)
         #expect(try await project.objections("validate").isEmpty)
         let ended = try await project.program.run(["run", "Down", "--profile", "shop"])
         #expect(ended.err.contains("TODO: this keeps any lab from being built"), "\(ended.err)")

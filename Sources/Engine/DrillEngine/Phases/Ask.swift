@@ -92,8 +92,7 @@ struct AskAfterRecovery: Phase {
     let cause = Verdict.Cause.answers
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, rules.schema.judgesBySurvey, record.surveysData,
-            lab.system.surveyed != nil,
+        guard let rules = record.rules, record.surveysData, lab.system.surveyed != nil,
             let quietRuns = lab.quietRuns, let survey = record.survey
         else { return }
         let mayAnswerDifferently = survey.hasOtherSetUp(by: rules) || survey.hasOtherPermissions(by: rules)
@@ -101,17 +100,7 @@ struct AskAfterRecovery: Phase {
         let base = try await Result.catchingAsUnproven {
             try await quietRuns.specification(in: .beside, say: lab.say)
         }
-        let earlierDoubts = record.doubts
         try await Ask(base: base).run(in: lab, &record)
-        if !rules.schema.accountsForDamage { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
-    }
-
-    /// A doubt makes the case unproven, but a note does not.
-    private func turnNewDoubtsIntoNotes(keeping earlierDoubts: [Objection], in record: inout CaseRecord) {
-        for doubt in record.doubts.dropFirst(earlierDoubts.count) {
-            record.note(quoting: "Also, \(doubt.reason).")
-        }
-        record.doubts = earlierDoubts
     }
 }
 
@@ -120,8 +109,7 @@ struct LogInAfterRecovery: Phase {
     let cause = Verdict.Cause.answers
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let quietRuns = lab.quietRuns, quietRuns.hasLogins, record.rules?.schema.judgesBySurvey == true
-        else { return }
+        guard let quietRuns = lab.quietRuns, quietRuns.hasLogins else { return }
         // Another round would judge the data that a link has changed.
         guard lab.round != .first else { return }
         guard record.surveysData else {

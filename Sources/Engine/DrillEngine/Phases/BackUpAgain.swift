@@ -8,9 +8,7 @@ struct BackUpAgain: Phase {
     let backup: Scenario.Backup?
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        // The second recovery of "struck twice" needs a new backup, whatever the schema is.
-        let isBeforeSecondFault = lab.round == .first
-        guard let backup, record.rules?.schema.judgesBySurvey == true || isBeforeSecondFault else { return }
+        guard let backup else { return }
         lab.say("taking the backup again")
         let began = lab.now
         let name = "backup after the recovery"

@@ -90,7 +90,6 @@ struct Confirm: Phase {
         guard !isRelapse else { return }
         record.confirmed = moment
         record.draft.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
-        await fault.rechecked?.didConfirm()
         try await workBeforeSection(confirmedAt: moment, in: lab, &record)
     }
 
@@ -100,7 +99,7 @@ struct Confirm: Phase {
     )
         async throws
     {
-        let judgesDamage = record.rules?.schema.judgesBySurvey == true
+        let judgesDamage = record.rules != nil
         guard judgesDamage || lateBackup != nil else { return }
         if judgesDamage { try await observeDamage(confirmedAt: moment, in: lab, &record) }
         if let lateBackup { try await backUpTheDamage(lateBackup, in: lab, &record) }

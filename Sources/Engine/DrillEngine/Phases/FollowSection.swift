@@ -153,9 +153,7 @@ extension SectionPlayer {
         // A mutation removes steps on purpose, perhaps the one that installs the missing tool. So the sandbox is not to
         // blame then.
         let isSectionAltered = record.draft.mutation != nil
-        guard record.rules?.schema.accountsForDamage == true, !isSectionAltered,
-            let lastStep = outcome.steps.last
-        else { return nil }
+        guard !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
         return await system.surveyed?.lack(shownBy: lastStep)
     }
 }

@@ -14,7 +14,6 @@ package struct GateSteps: Phase {
         do { try await check(CheckRun(runner: runner)) } catch { thrown = error }
         record = await runner.record
         if let thrown, record.ending == nil { record.ending = Objection(thrown, cause: cause) }
-        record.gateFindings = GateFindings(in: record)
         if let thrown { throw thrown }
     }
 }

@@ -19,8 +19,7 @@ package struct Reboot: Phase {
     }
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, rules.schema.judgesBySurvey, let system = lab.system.surveyed
-        else { return }
+        guard let rules = record.rules, let system = lab.system.surveyed else { return }
         let skipped = "The machines were not restarted after \(record.subject)"
         if let reason = rules.skipRestart { return record.draft.note("\(skipped): \(reason)") }
         let secretsReason = lab.secretStore.hasChanged() ? "the files in /safe have changed" : nil

@@ -10,7 +10,7 @@ struct SaveAgain: Phase {
     let cause = Verdict.Cause.backup
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, rules.schema.accountsForDamage, record.surveysData,
+        guard let rules = record.rules, record.surveysData,
             let survey = record.survey, let lastSurvey = survey.readings.last?.after
         else { return }
         let hasChangedSettings = survey.hasOtherSetUp(by: rules)

@@ -191,11 +191,7 @@ struct Settle: Phase {
 
     /// Surveys the lab with its data; nil if the survey fails, or if this case does not judge data.
     private func survey(of lab: CaseContext, _ record: CaseRecord) async -> LabSurvey? {
-        guard record.rules?.schema.judgesBySurvey == true, record.surveysData,
-            let first = record.survey?.before
-        else {
-            return nil
-        }
+        guard record.surveysData, let first = record.survey?.before else { return nil }
         return try? await lab.system.surveyed?.survey(withData: true, after: first)
     }
 

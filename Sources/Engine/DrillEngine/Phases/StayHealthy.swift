@@ -33,7 +33,6 @@ package struct WatchCrashes: Phase {
         record.crashes.stillDying = stillCrashing.map(\.withLastDeath)
         record.crashes.down = outcome.down.map(\.withLastDeath)
         record.crashes.didWait = outcome.didWait
-        record.crashes.mustBeginCalm = system.mustBeginCalm
         guard scope != .pods else { return }
         let statuses = await lab.statuses(of: outcome.last, since: injected, record)
         record.survey?.services?.after = statuses
@@ -47,8 +46,6 @@ package struct WatchCrashes: Phase {
         // A change is not to blame for a service that was already crashing before it.
         let namesCrashingBefore = record.crashes.restless
         let ignoredNames = isAfterChange ? namesCrashingBefore : []
-        // A recovery restarts most services. To save time, only those are watched that did not run before the fault.
-        let watchesAdded = record.rules?.schema.accountsForDamage == true
         let recorded = record.survey?.services
         return CrashWatch(
             services: {
@@ -60,7 +57,8 @@ package struct WatchCrashes: Phase {
                     return isAfterChange && service.uptime.map { $0 < lab.now - injected } == true
                 }
                 let isLasting = status.isEnabled || status.isContainer
-                let isAdded = watchesAdded && isLasting && recorded?.ranBefore(status.label) == false
+                // A recovery restarts most services. To save time, only those are watched that did not run before.
+                let isAdded = isLasting && recorded?.ranBefore(status.label) == false
                 return status.wasStarted && (isAfterChange || isAdded)
             },
             say: { line in lab.say(mustHideLabOutput ? "watching what was restarted" : line) })

@@ -18,19 +18,15 @@ struct FirstSurvey: Phase {
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.rules = scenario.rules
         try await unprovenOnError(cause, notHealthyAtStart) { try await scenario.arrange?() }
-        guard let rules = scenario.rules, let system = lab.system.surveyed else { return }
+        guard scenario.rules != nil, let system = lab.system.surveyed else { return }
         // If the shared quiet runs do not exist yet, they are made now, in a second sandbox beside the case's own.
         let sharedQuietRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
         let began = lab.now
-        do {
-            let before = try await firstSurvey(of: system, in: lab, withData: record.surveysData)
-            var survey = SurveyRecord(before: before, plainRuns: sharedQuietRuns)
-            survey.seconds = lab.now - began
-            addPathsAndRequestsOfSection(to: &survey)
-            record.survey = survey
-        } catch let error as Objection where !rules.schema.judgesBySurvey {
-            record.draft.note("The lab could not be surveyed: \(error).")
-        }
+        let before = try await firstSurvey(of: system, in: lab, withData: record.surveysData)
+        var survey = SurveyRecord(before: before, plainRuns: sharedQuietRuns)
+        survey.seconds = lab.now - began
+        addPathsAndRequestsOfSection(to: &survey)
+        record.survey = survey
     }
 
     private func firstSurvey(of system: any SurveyedSystem, in lab: CaseContext, withData: Bool) async throws

@@ -12,13 +12,6 @@ package struct Survey: Phase {
 
     package init(settling: Duration) { self.settling = settling }
 
-    private struct Compared {
-        let after: LabSurvey
-        let full: SurveyComparison?
-        /// The comparison with only those differences that count for the verdict.
-        let forVerdict: SurveyComparison
-    }
-
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, var survey = record.survey,
             let system = lab.system.surveyed
@@ -26,58 +19,24 @@ package struct Survey: Phase {
         lab.say("comparing the lab with its state before \(record.event)")
         let began = lab.now
         let labAgeBeforeSurvey = lab.draft.age
-        let canFailCase = rules.schema.judgesBySurvey
-        let compared: Compared
-        do {
-            compared = try await compare(
-                system, with: survey, by: rules, of: record, in: lab)
-        } catch  where !canFailCase && !Task.isCancelled {
-            return record.note(quoting: "The lab could not be surveyed: \(error).")
-        }
+        // Services may still be starting. A recovery may also bring a claim back, but a change does not.
+        let (after, comparison) = try await system.survey(
+            untilLike: survey.before, withData: record.surveysData,
+            within: min(settling, .seconds(120) * lab.slowdown), endsAtLostClaim: record.change != nil
+        ) { [survey] in survey.compare($0, by: rules) }
         // The verdict reports how long the surveys took, up to and including the first comparison.
         let isFirstComparison = survey.readings.isEmpty
         if isFirstComparison { survey.seconds += lab.now - began }
-        if record.surveysData { survey.reasonToRestart = compared.forVerdict.reasonToRestart }
-        let entry = reading(of: compared, since: began, labAgeBeforeSurvey: labAgeBeforeSurvey, in: lab)
-        survey.readings.append(entry)
-        record.survey = survey
-        let hasDifferences = !compared.forVerdict.differences.isEmpty
-        if hasDifferences { try await judgeNowIfUserKeepsSandbox(lab, &record) }
-    }
-
-    private func compare(
-        _ system: any SurveyedSystem, with survey: SurveyRecord, by rules: RecoveryRules,
-        of record: CaseRecord,
-        in lab: CaseContext
-    ) async throws -> Compared {
-        // Services may still be starting, but a difference that is only a warning is not worth a long wait.
-        let timeToStart: Duration = .seconds(rules.schema.judgesBySurvey ? 120 : 5)
-        let timeout = min(settling, timeToStart * lab.slowdown)
-        var full: SurveyComparison?
-        // A recovery may still bring a claim back, but a change does not.
-        let (after, forVerdict) = try await system.survey(
-            untilLike: survey.before, withData: record.surveysData, within: timeout,
-            endsAtLostClaim: record.change?.schema.judgesChangesBySurvey == true
-        ) { current in
-            let comparison = survey.compare(current, by: rules)
-            full = comparison
-            return rules.counted(of: comparison)
-        }
-        return Compared(after: after, full: full, forVerdict: forVerdict)
-    }
-
-    private func reading(
-        of compared: Compared, since began: Double, labAgeBeforeSurvey: Double, in lab: CaseContext
-    ) -> SurveyRecord.Reading {
-        // If a temporary problem is left, such as a starting service, the survey's wait for it has timed out.
-        let hasTemporaryProblem = compared.forVerdict.mayPass
+        if record.surveysData { survey.reasonToRestart = comparison.reasonToRestart }
         // A quiet run must last as long as the lab has run, because more data changes by itself in a longer time.
-        // A wait that timed out is left out, so that it does not make the quiet run minutes longer.
-        let secondsForQuietRun = hasTemporaryProblem ? labAgeBeforeSurvey : lab.draft.age
-        var reading = SurveyRecord.Reading(
-            compared.after, length: secondsForQuietRun, wait: lab.wait(since: began))
-        reading.comparison = compared.full
-        return reading
+        // A wait that timed out, as for a service that never starts, would only make the quiet run minutes longer.
+        let secondsForQuietRun = comparison.mayPass ? labAgeBeforeSurvey : lab.draft.age
+        var reading = SurveyRecord.Reading(after, length: secondsForQuietRun, wait: lab.wait(since: began))
+        reading.comparison = comparison
+        survey.readings.append(reading)
+        record.survey = survey
+        let hasDifferences = !comparison.differences.isEmpty
+        if hasDifferences { try await judgeNowIfUserKeepsSandbox(lab, &record) }
     }
 
     /// A failed case must stop before the reboot, which would alter the sandbox that the user wants to inspect.
@@ -140,9 +99,7 @@ extension CaseContext {
     func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {
         // If the fault strikes twice, the verdict uses the surveys around the first fault. Do not overwrite them.
         guard round != .second else { return }
-        let verdictJudgesData = record.rules?.schema.judgesBySurvey == true && record.surveysData
-        guard verdictJudgesData, var survey = record.survey, let system = system.surveyed
-        else { return }
+        guard record.surveysData, var survey = record.survey, let system = system.surveyed else { return }
         let began = now
         survey.history[keyPath: moment] = await system.traces(after: survey.before)
         survey.seconds += now - began

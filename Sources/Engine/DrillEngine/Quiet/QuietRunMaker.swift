@@ -68,14 +68,14 @@ extension DrillFixture {
     /// Returns nil if the profile does not support surveys.
     package func quietRuns(of plan: DrillPlan) -> QuietRuns? {
         let profile = environment.profile
-        guard let schema = profile.abilities.schema else { return nil }
+        guard profile.abilities.isSurveyed else { return nil }
         let name = plan.declaredName
         let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
         let repeatableRequests = plan.section.requests.compactMap(\.alone)
         let lab = QuietRunMaker(
             fixture: self, profile: profile, title: plan.title, drillCase: drillCase,
             requests: repeatableRequests)
-        let mayReboot = schema.judgesBySurvey && drillCase?.skipRestart == nil
+        let mayReboot = drillCase?.skipRestart == nil
         let runsOfAllCases = plainQuietRuns
         return QuietRuns(lab: lab, cache: environment.cache, shared: runsOfAllCases, mayReboot: mayReboot)
     }

@@ -37,19 +37,10 @@ package struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     package let relapse: String?
     /// Whether the case needs machines that enforce limits on memory and on the number of processes.
     package var needsLimits = false
-    /// Whether the profile asks for limits on memory and processes when its machines are containers.
-    ///
-    /// VMs always have these limits.
-    package var limitsContainers = false
     /// Whether the case restores real backups from production; if so, nothing may leave its sandbox.
     package var readsRealBackups = false
     /// Nil without a manifest.
     package var night: NightTerms?
-    /// Whether the mark `once` on a step is enough to keep the step from being repeated.
-    ///
-    /// This matters on a bad night, when the operator starts the section over. If false, the text of the step must also
-    /// have a warning, such as "Do not repeat this step."
-    package var trustsOnce = false
     /// The differences between the surveys that this case allows, such as `db: table sessions`.
     package var mayDiffer: [String] = []
     /// The reason why this case does not restart the machines after the recovery; nil if it restarts them.
@@ -88,7 +79,7 @@ package struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     ///
     /// Limits on memory and processes count as one such capability.
     package func missing(from provider: any Provider) -> [String] {
-        let lacksLimits = needsLimits && !provider.enforcesLimits(limitsContainers: limitsContainers)
+        let lacksLimits = needsLimits && !provider.enforcesLimits
         let limits = lacksLimits ? [ResourceLimits.name] : []
         let capabilities = needs.subtracting(provider.capabilities).map(\.rawValue)
         return (capabilities + limits).sorted()

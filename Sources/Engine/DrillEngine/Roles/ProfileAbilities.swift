@@ -6,8 +6,8 @@ package import Runbooks
 ///
 /// The defaults are those of a user's own type.
 package struct ProfileAbilities: Sendable {
-    /// The `schema` of its manifest; nil if it has none, and so no surveys and no quiet runs.
-    package var schema: ProfileManifest.Version?
+    /// Whether its lab has surveys and quiet runs.
+    package var isSurveyed = false
     /// The hosts outside the sandbox that the lab may reach during a drill; a name may have wildcards.
     package var hostsDuringDrills: [String] = []
     /// The text of the manifest's `logins`, for a cache key; nil if it has none.

@@ -1,10 +1,5 @@
 /// A fault that the engine checks again after the recovery.
 package protocol RecheckedFault: FaultInjector {
-    /// Checks whether the lab's probes fail while the fault is present, and remembers the result.
-    ///
-    /// If they fail now, their later success is a sign that the fault is gone. The engine calls this right after it has
-    /// confirmed the fault.
-    func didConfirm() async
     /// Waits until the lab's controllers, such as Argo CD, have reacted to the fault.
     ///
     /// In production, they would also have reacted before an operator begins.

@@ -12,10 +12,6 @@ package protocol SurveyedSystem: SystemUnderTest {
     ///
     /// A `check` only observes. For example, it does not ask Argo CD to refresh an application.
     var probes: [(name: String, check: @Sendable () async throws -> Void)] { get }
-    /// Whether a case is unproven if a service already keeps crashing before the fault.
-    ///
-    /// If false, the verdict only gets a note about that service.
-    var mustBeginCalm: Bool { get }
 
     /// Runs the probes once more, shortly after they have succeeded.
     func isStillHealthy() async -> Bool

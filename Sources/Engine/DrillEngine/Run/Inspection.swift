@@ -57,7 +57,7 @@ struct Inspection: Sendable {
     /// Returns the software versions of a checkpoint, from the cache if possible.
     func cachedOrObserved(for fixture: DrillFixture) async throws -> Parity {
         // Only a manifest lists its inputs for a cache key.
-        guard profile.abilities.schema != nil else { return try await observe() }
+        guard profile.abilities.isSurveyed else { return try await observe() }
         let key = try cacheKey(of: fixture.checkpoint)
         let cache = fixture.environment.cache
         if let data = try? await cache.data(kind: "parity", key: key),

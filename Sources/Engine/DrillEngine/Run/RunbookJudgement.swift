@@ -35,8 +35,6 @@ package struct RunbookJudgement: Sendable {
     package let sections: [SectionFinding]
     /// Sentences that name the checks which could not be made.
     package let notChecked: [String]
-    /// A finding of at least this severity prevents a drill from starting.
-    private let stoppingWeight: RunbookFinding.Weight
 
     /// Checks a whole runbook, or only the parts that the given cases run.
     ///
@@ -51,7 +49,6 @@ package struct RunbookJudgement: Sendable {
         let notCheckedWithoutMap =
             rows == nil ? ["titles were not checked: name a RECOVERY_MAP.md with --map"] : []
         notChecked = profile.gaps + notCheckedWithoutMap + linted.notChecked
-        stoppingWeight = profile.stoppingWeight
     }
 
     /// Groups the names of the cases by drill; a bad-night variant gets the name of its original case.
@@ -59,31 +56,8 @@ package struct RunbookJudgement: Sendable {
         Dictionary(grouping: cases, by: \.drill).mapValues { drillCases in drillCases.map(\.plain.name) }
     }
 
-    /// The problems that prevent a drill of this section from starting.
-    package func obstacles(in section: SectionFinding) -> [RunbookProblem] {
-        section.problems { $0.weight >= stoppingWeight }
-    }
-
     /// The problems that prevent a drill from starting, from all sections that have a drill, without duplicates.
-    package var obstacles: [RunbookProblem] { ofDrilledSections(obstacles) }
-
-    /// The problems that would stop a drill if the manifest had a newer `schema`, without duplicates.
-    package var tolerated: [RunbookProblem] {
-        ofDrilledSections { section in
-            section.problems { finding in !finding.isNote && finding.weight < stoppingWeight }
-        }
-    }
-
-    fileprivate var toleratedWithSchemas: [String] {
-        let findings = sections.flatMap(\.findings)
-        return tolerated.map { problem in
-            let finding = findings.first { finding in
-                finding.line == problem.line && finding.message == problem.message
-            }
-            let schema = ProfileManifest.Version.first(refusing: finding?.weight ?? .undrillable)
-            return "\(problem) (`schema: \(schema.rawValue)` would not start the drill)"
-        }
-    }
+    package var obstacles: [RunbookProblem] { ofDrilledSections(\.reasons) }
 
     /// The lines of the runbook that a person might follow but that a drill skips, without duplicates.
     ///
@@ -130,7 +104,7 @@ extension DrillEnvironment {
             of: runbook, rows: rows, profile: checkedProfile, only: cases)
         try judgement.throwIfAnyObstacle(in: runbook)
 
-        var notes = judgement.toleratedWithSchemas
+        var notes: [String] = []
         if Self.ignoresLossReport(runbook, for: cases, of: checkedProfile) {
             notes.append("`mustReport: false`: the section was not asked to report the loss")
         }

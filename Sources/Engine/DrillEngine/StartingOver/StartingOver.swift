@@ -112,11 +112,6 @@ struct StartingOver {
             verdict.noteOnce("\(place) was not repeated: \(once.reason) Its text says: \"\(warning)\"")
             return true
         }
-        if scenario.declared?.trustsOnce == true {
-            verdict.noteOnce("\(place) was not repeated: \(once.reason)")
-            verdict.noteOnce("\(place) would be repeated with `schema: 4`: \(OnceRule.lackOfWarning)")
-            return true
-        }
         verdict.noteOnce("\(place) was repeated: \(OnceRule.lackOfWarning)")
         return false
     }

@@ -36,7 +36,7 @@ package struct LabRevisions: Sendable {
             throw DrillError(
                 "profile \(profile.name) does not seed \(here)",
                 next:
-                    "name it under `gitops.repositories`, or in a `git` step of `provision` with `schema: 2`")
+                    "name it under `gitops.repositories`, or in a `git` step of `provision`")
         }
         do {
             try addProject(checkout, of: profile, since: own == nil ? base : nil)

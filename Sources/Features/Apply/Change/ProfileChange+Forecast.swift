@@ -26,7 +26,7 @@ extension ProfileChange {
             }
         }
         var limits = (ignored?.foreseen ?? []).map { "\($0.path): \($0.reason ?? "")" }
-        if !provider.enforcesLimits(limitsContainers: before.plan.limitsContainers) {
+        if !provider.enforcesLimits {
             limits += filesThatNeedEnforcedLimits.map {
                 "\($0): these machines enforce no memory limit, but those of `--provider qemu` do"
             }

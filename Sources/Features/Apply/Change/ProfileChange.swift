@@ -137,7 +137,7 @@ package struct ProfileChange: Sendable {
     package var settling: Duration { after.manifest.settle * slowdown }
 
     package var rules: RecoveryRules {
-        var rules = RecoveryRules(schema: .four)
+        var rules = RecoveryRules()
         rules.mayDiffer = mayDiffer
         // A lab in which no drill may reboot is known not to survive that.
         let reasons = before.cases.map(\.declared.skipRestart)
@@ -147,7 +147,6 @@ package struct ProfileChange: Sendable {
 
     package var newRecord: ChangeRecord {
         var record = ChangeRecord(
-            schema: max(before.manifest.version, after.manifest.version),
             drills: Dictionary(grouping: after.cases.filter(\.realBackups.isEmpty), by: \.declared.drill)
                 .mapValues { Targets(joining: $0.map(\.targets)) },
             fileCount: files.count + after.images.count { $0.files == nil })

@@ -146,10 +146,7 @@ struct ApplyChange: Phase {
 
     /// Nil if the lab enforces memory limits, because a limit that is too low then shows itself by a crash.
     private func servicesIfLimitsAreIgnored(in lab: CaseContext) async throws -> [Service]? {
-        let sandbox = lab.system.sandbox
-        guard !sandbox.provider.enforcesLimits(limitsContainers: sandbox.plan.limitsContainers) else {
-            return nil
-        }
+        guard !lab.system.sandbox.provider.enforcesLimits else { return nil }
         return try await lab.system.surveyed?.services(since: 0, in: lab.evidence.journal) ?? []
     }
 }

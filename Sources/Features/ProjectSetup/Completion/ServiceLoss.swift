@@ -51,7 +51,7 @@ struct ServiceLoss {
         )
         let rest = data.files.filter { file in
             // /opt and /home also hold programs and personal files, so a file there is not deleted just for being nearby.
-            let isMixed = file.root.isExtra && ["/opt", "/home"].contains(where: file.path.isAt)
+            let isMixed = file.root.isPeripheral && ["/opt", "/home"].contains(where: file.path.isAt)
             let isBeside = roots.contains(file.root.id) && !isMixed && file.services.isEmpty
             return !own.has(file) && (isBeside || !file.services.isDisjoint(with: services))
         }

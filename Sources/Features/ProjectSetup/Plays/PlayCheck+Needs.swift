@@ -15,11 +15,10 @@ extension PlayCheck {
             "\($0.place): this removes the sandbox's SSH key, so nobody could log in; "
                 + "add \(YAMLText.quoted($0.label)) to `ansible.leaveOut`"
         }
-        if manifest.version.refusesWhatMustFail { problems += failures } else { notes += failures }
+        problems += failures
 
         if let family = OtherFamily(in: tasks) {
-            let isMistake = family.mustFail && manifest.version.refusesOtherFamilies
-            if isMistake { problems.append(family.objection) } else { notes.append(family.objection) }
+            if family.mustFail { problems.append(family.objection) } else { notes.append(family.objection) }
         }
 
         // These are only notes, because a role, a package or a mirror may bring what seems to be missing.
@@ -44,7 +43,6 @@ extension PlayCheck {
 
     /// What k3s would lack on this host's container machines, and how to provide it; nil if it lacks nothing.
     private var lackOfK3s: String? {
-        guard manifest.version.limitsContainers else { return "cgroup controllers; set `schema: 3`" }
         if let obstacle = ResourceLimits.obstacle {
             return "cgroup controllers, and \(obstacle); \(obstacle.remedy)"
         }

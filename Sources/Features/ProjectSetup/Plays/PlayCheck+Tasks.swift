@@ -11,8 +11,7 @@ extension PlayCheck {
     mutating func checkTasks(of playbooks: [PlayReading.Playbook], areAll: Bool, onVMs: Bool) throws {
         let all = playbooks.flatMap(\.tasks)
         let tasks = all.filter { !manifest.ansible.leaveOut.contains(where: $0.isMeant) }
-        let lacking = (onVMs ? [] : tasks.compactMap(Self.kernelChoice)) + missingUsers(of: playbooks)
-        if manifest.version.refusesWhatMachinesLack { problems += lacking } else { notes += lacking }
+        problems += (onVMs ? [] : tasks.compactMap(Self.kernelChoice)) + missingUsers(of: playbooks)
         for task in tasks {
             startedUnits = (startedUnits + task.units(made: "started")).distinct.filter {
                 !task.units(made: "stopped").contains($0)

@@ -36,6 +36,8 @@ package struct PlayCheck {
         do { inventories = try await profile.derivedInventories() } catch { problems.append("\(error)") }
         try checkFiles()
         checkRelease()
+        let inputs = ProvisioningInputs(of: profile)
+        checkProxySettings(in: inputs)
         guard !profile.inventories.isEmpty else { return }
         try await IsolatedAnsible.with(
             mounts: ansible.mounts, collections: collections, environment: ansible.environment, cache: cache
@@ -65,6 +67,7 @@ package struct PlayCheck {
                 playbooks.count == profile.playbookArguments.count
                 && !playbooks.flatMap(\.obstacles).contains(where: \.hidesTasks)
             try checkTasks(of: playbooks, areAll: areAll, onVMs: profile.plan.playsNeedVMs)
+            checkSources(of: playbooks.flatMap(\.tasks), in: inputs)
         }
         problems = problems.distinct
         unread = unread.distinct

@@ -113,8 +113,10 @@ struct RepositoryContents {
     }
 
     /// A file's text as its author sees it; empty for one that is no text, or too large to have been written by hand.
-    func text(_ path: String) -> String {
-        let file = "\(tree.folder)/\(path)"
+    func text(_ path: String) -> String { Self.text(of: path, in: tree.folder) }
+
+    static func text(of path: String, in folder: String) -> String {
+        let file = "\(folder)/\(path)"
         let limit = path.fileName.has(anyOf: ["hosts", "inventor", ".md"]) ? 8 << 20 : 256 << 10
         var status = stat()
         guard lstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size <= limit

@@ -8,7 +8,7 @@ package import StrictYAML
 package struct ManifestChecks: Sendable {
     /// The keys that affect the verdict of every case.
     private static let shared = [
-        "schema", "base", "gitops", "probes", "settle", "baseline", "stores", "data", "logins",
+        "base", "gitops", "probes", "settle", "baseline", "stores", "data", "logins",
     ]
 
     private let manifest: YAMLMapping

@@ -22,8 +22,6 @@ package struct CheckedProfile {
     /// Returns why a line names production, or nil.
     package var addressCheck: (String) -> String? = { _ in nil }
 
-    /// The lowest weight of a finding that keeps a drill from starting.
-    package var stoppingWeight = RunbookFinding.Weight.blocking
     /// The words that a step must print, by drill and case.
     package var mustReport: [String: [String: String]] = [:]
     /// The folder of this host that the operator has as `~/lab`.

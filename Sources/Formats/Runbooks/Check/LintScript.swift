@@ -33,7 +33,7 @@ package struct LintScript: Sendable, Hashable {
         // For an error at the end of the text, bash names a line past the end.
         let origin = line > origins.count ? origins.first ?? 1 : self.origin(of: line)
         return RunbookFinding(
-            .blocking, .syntax, line: origin,
+            .undrillable, .syntax, line: origin,
             "bash cannot parse the block: \(complaint); fix it, or set `run: never`",
             suggest: .rule(.block, line: origin, "run: never"))
     }

@@ -26,14 +26,14 @@ struct PathCheck {
         let machines = profile.machineFiles?.machines(withPath: path)
         guard machines != [] else {
             return RunbookFinding(
-                .question, .login, line: line,
+                .undrillable, .login, line: line,
                 "\(path.quoted) is neither on the operator's side nor on a machine; correct the path, or let "
                     + "a play make it and set `on: MACHINE`",
                 suggest: .rule(.block, line: line, "on: MACHINE"))
         }
         let place = "on: \(machines?.only ?? "MACHINE")"
         return RunbookFinding(
-            .question, .login, line: line,
+            .undrillable, .login, line: line,
             "\(path.quoted) is not on the operator's side, where this is typed; set `\(place)`",
             suggest: .rule(.block, line: line, place))
     }

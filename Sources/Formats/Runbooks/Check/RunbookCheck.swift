@@ -115,7 +115,7 @@ private struct Checker {
                 }
                 ?? "\(row.drill) tests \"\(row.section)\", which this title nearly matches; name it under `sections`"
             let finding = RunbookFinding(
-                .blocking, .title, line: label.line, message,
+                .undrillable, .title, line: label.line, message,
                 suggest: similar.count > 1 ? nil : .entry(of: "sections", key: row.drill, value: label.title))
             return Play(labels: [label], rows: [row], findings: [finding])
         }
@@ -129,7 +129,7 @@ private struct Checker {
         else { return [] }
         return [
             RunbookFinding(
-                .question, .title, line: label.line,
+                .undrillable, .title, line: label.line,
                 "this is one of \(steps.count) numbered headings, and \(row.drill) follows no other; "
                     + "name all that it must follow under `sections`",
                 suggest: .headings(of: row.drill, steps.map(\.title)))
@@ -140,7 +140,7 @@ private struct Checker {
         let nearest = builder.outline.nearestHeading(to: row.section)
         let hint = nearest.map { " (the nearest is \"\($0.title)\" at line \($0.line))" } ?? ""
         let finding = RunbookFinding(
-            .blocking, .title, line: row.line,
+            .undrillable, .title, line: row.line,
             "\(runbook.path) has no section \"\(row.section)\"\(hint); make the two titles match, "
                 + "or name the heading under `sections`",
             suggest: .entry(of: "sections", key: row.drill, value: nearest?.title ?? "HEADING"))

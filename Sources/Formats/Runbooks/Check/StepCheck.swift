@@ -50,8 +50,7 @@ struct StepCheck {
                 "`does: \(action)` is unknown; it is one of \(known.sorted().joined(separator: ", "))")
         } else if step.role == .human, step.manual == nil, !played.contains(step.item) {
             report(
-                .manualStep, step.line, "human.yml has no entry for \"\(step.item)\"; add one",
-                weight: .blocking)
+                .manualStep, step.line, "human.yml has no entry for \"\(step.item)\"; add one")
         }
     }
 
@@ -60,7 +59,7 @@ struct StepCheck {
             let text = "<\(placeholder.name)>"
             report(
                 .placeholder, placeholder.line, Placeholder.unbound(text),
-                suggest: .entry(of: "values", key: text, value: "VALUE"), weight: .blocking)
+                suggest: .entry(of: "values", key: text, value: "VALUE"))
         }
         let script = ShellScript(block.script)
         let lines = block.script.lines
@@ -93,7 +92,7 @@ struct StepCheck {
             if let note = pathCheck.onMachine(remote, line: line) { findings.append(note) }
             for host in HostCheck.shareServers(in: calls)
             where !profile.has(host: host) && !production.contains(where: { $0.has(host) }) {
-                reportHost(host, line: line, weight: .warning)
+                reportHost(host, line: line)
             }
             if !isLogin { checkHabits(of: command, calls: calls, in: script, step: step, line: line) }
             remember(command, in: script, isOnMachine: isOnMachine)
@@ -150,7 +149,7 @@ struct StepCheck {
         if call.name == "ansible-playbook", !isOnMachine, !hasMoved,
             let path = call.arguments.last(where: { $0.has(".y") && isOutOfReach($0) })
         {
-            report(.missingProgram, line, Self.outOfReach(path), weight: .warning)
+            report(.missingProgram, line, Self.outOfReach(path))
         }
         let isOwn = program.has("/") && !program.begins(withAnyOf: Self.systemFolders)
         let takesScript = Call.shells.contains(program) || ["source", ".", "python3"].contains(program)
@@ -252,7 +251,7 @@ struct StepCheck {
 
     private static func outOfReach(_ path: String) -> String {
         "`\(path)` is in ~/lab, but the section starts in the operator's home; "
-            + "with `schema: 3` and `root: ../..` it starts in ~/lab"
+            + "with `root: ../..` it starts in ~/lab"
     }
 
     // MARK: Hosts
@@ -274,8 +273,7 @@ struct StepCheck {
             : "`\(call.name)` is typed on the operator's side, which runs no containers"
         let place = "on: \(machine(for: calls.map(\.call)) ?? "MACHINE")"
         report(
-            .login, line, "\(what); set `\(place)`", suggest: .rule(.block, line: line, place),
-            weight: call.administers ? .blocking : .undrillable)
+            .login, line, "\(what); set `\(place)`", suggest: .rule(.block, line: line, place))
         return true
     }
 
@@ -312,16 +310,14 @@ struct StepCheck {
         }
     }
 
-    private mutating func reportHost(
-        _ host: String, line: Int, mayBeDownload: Bool = false, weight: RunbookFinding.Weight = .undrillable
-    ) {
+    private mutating func reportHost(_ host: String, line: Int, mayBeDownload: Bool = false) {
         let network = LabNetwork.isAddress(host) ? ", or name its network under `networks`" : ""
         let download =
             mayBeDownload ? ", or list it under `downloads.duringDrills` if it is a public site" : ""
         report(
             .unknownHost, line,
             "\(host) is not a machine of the lab; map it to a machine under `hosts`\(network)\(download)",
-            suggest: .entry(of: "hosts", key: host, value: "MACHINE"), weight: weight)
+            suggest: .entry(of: "hosts", key: host, value: "MACHINE"))
     }
 
     // MARK: What needs a person
@@ -350,7 +346,7 @@ struct StepCheck {
             report(
                 .needsPerson, line,
                 "\(text) opens a prompt, and the lines after it would not be typed there; give it its command as an argument",
-                suggest: never, weight: Call.shells.contains(calls[0].name) ? .undrillable : .blocking)
+                suggest: never)
         }
         if words == ["exit"] || words == ["exit", "0"], !command.isInSubshell, !hasLogin(before: line) {
             report(
@@ -388,7 +384,7 @@ struct StepCheck {
     /// Whether a recent line already has a finding about where commands run, so that this line needs none.
     private func hasLogin(before line: Int) -> Bool {
         section.findings.on(max(0, line - 100)...line, by: \.line).contains {
-            $0.kind == .login && $0.weight >= min(.undrillable, profile.stoppingWeight)
+            $0.kind == .login && !$0.isNote
         }
     }
 }

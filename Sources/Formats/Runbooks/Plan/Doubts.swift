@@ -67,7 +67,7 @@ struct Doubts {
                 weight = usualWeight(isCertain: remark.isCertain(.alternative))
             } else if labels.contains(.option) {
                 kind = .alternative
-                weight = .warning
+                weight = .undrillable
             } else {
                 continue
             }
@@ -89,7 +89,7 @@ struct Doubts {
         }
         for entry in open {
             let matters = changing.contains { $0.line == entry.line }
-            report(remark, about: .block, at: entry.line, weight: matters ? .question : .note)
+            report(remark, about: .block, at: entry.line, weight: matters ? .undrillable : .note)
         }
     }
 
@@ -101,7 +101,7 @@ struct Doubts {
 
     private mutating func report(
         _ condition: Remark, about subject: StepRule.Subject, at line: Int,
-        weight: RunbookFinding.Weight = .question
+        weight: RunbookFinding.Weight = .undrillable
     ) {
         let what = subject == .heading ? "what follows" : "the \(subject.rawValue)"
         findings.append(

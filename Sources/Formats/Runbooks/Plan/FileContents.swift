@@ -21,7 +21,7 @@ struct FileContents {
             return nil
         }
         return RunbookFinding(
-            .question, .undecided, line: block.line,
+            .undrillable, .undecided, line: block.line,
             "this block only sets variables, \(reason); make the change with a command, or set `run`",
             suggest: .rule(.block, line: block.line, "run: never"))
     }

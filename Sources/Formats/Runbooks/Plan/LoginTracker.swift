@@ -265,7 +265,7 @@ struct LoginTracker {
             else { continue }
             findings.append(
                 RunbookFinding(
-                    .blocking, .login, line: line,
+                    .undrillable, .login, line: line,
                     "\(script.text(command.range).quoted) has no command, so the next lines would run on the "
                         + "operator's side; set `reading: wide`", suggest: .setting("reading", "wide")))
         }

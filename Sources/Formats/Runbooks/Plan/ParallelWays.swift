@@ -111,7 +111,7 @@ struct ParallelWays {
     private mutating func ask(_ way: String, _ subject: StepRule.Subject, at line: Int, after first: String) {
         findings.append(
             RunbookFinding(
-                .question, .alternative, line: line,
+                .undrillable, .alternative, line: line,
                 "\(way) seems to be an alternative to \(first), but both would run; "
                     + "give each its `cases`, or set `run: never` or `run: always`",
                 suggest: .rule(subject, line: line, "cases: [CASE]")))

@@ -40,13 +40,11 @@ struct PlaceDoubts {
             }
             guard !isPlaced, !fits(remark, calls: calls, logins: logins, lasts: lasts) else { continue }
             settled.insert(remark.line)
-            let isCertain = remark.isCertain(.place) && !entry.isMarked
             let place = "on: \(remark.cues.machine ?? "MACHINE")"
-            let isWarning = remark.cues.needsLabName && !remark.quotesLogin
             asked[remark.line] = findings.count
             findings.append(
                 RunbookFinding(
-                    isCertain ? .blocking : isWarning ? .warning : .undrillable, .login, line: remark.line,
+                    .undrillable, .login, line: remark.line,
                     "\(remark.text.quoted) seems to name a machine, but line \(line) is typed \(logins.place); "
                         + "set `\(place)` or `on: operator`",
                     suggest: remark.position == .title
@@ -68,7 +66,7 @@ struct PlaceDoubts {
             else { continue }
             findings.append(
                 RunbookFinding(
-                    .question, .login, line: line,
+                    .undrillable, .login, line: line,
                     "\(words.joined(separator: " ").quoted) is typed on \(host) here, but on the operator's side at line \(earlier); set `on: operator` or `on: \(host)`",
                     suggest: .rule(.block, line: entry.line, "on: operator")))
         }

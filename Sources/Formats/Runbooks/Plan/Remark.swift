@@ -36,9 +36,7 @@ struct Remark: Sendable {
     func warns(against step: Step) -> Bool { cues.has(.warning) && !(cues.has(.once) && step.once != nil) }
 
     /// Whether a cue is beyond doubt, judged by its words and by the remark's position.
-    func isCertain(_ cue: Cue) -> Bool {
-        cues.isCertain(cue) && (position != .apart || cue == .place && cues.has(.everything))
-    }
+    func isCertain(_ cue: Cue) -> Bool { cues.isCertain(cue) && position != .apart }
 }
 
 extension Remark {

@@ -238,7 +238,7 @@ struct StepPlan: Sendable {
         if script.statements.isEmpty {
             let hasPrompts = lines.contains { Prompt(root: $0) != nil }
             let weight: RunbookFinding.Weight =
-                hasPrompts || !isWide ? .undrillable : rule.decides ? .note : .question
+                !hasPrompts && isWide && rule.decides ? .note : .undrillable
             report(
                 weight, .doesNothing, block.firstLine,
                 "the block has only comments, so nothing would be done; "

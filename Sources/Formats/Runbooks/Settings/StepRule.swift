@@ -45,9 +45,9 @@ struct StepRule: Sendable, Hashable {
     /// Whether the author has said if this part is played, so that nothing has to be guessed from its words.
     var decides: Bool { run != nil || cases != nil || manual != nil }
 
-    /// The weight of a doubt about playing this part; with `on` it is only a question, which stops runs from `schema: 4` on.
+    /// The weight of a doubt about playing this part; with `on`, a person may still follow the section.
     func weight(ofDoubt usual: RunbookFinding.Weight) -> RunbookFinding.Weight {
-        on == nil ? usual : .question
+        on == nil ? usual : .undrillable
     }
 
     /// This rule, overridden by the keys that a rule about a smaller part sets.

@@ -7,8 +7,6 @@ struct Wording: Sendable {
     /// The cues of a text.
     struct Cues: Sendable {
         fileprivate var found: [Cue: Bool] = [:]
-        /// Whether only a name of this lab shows that the text is about a place.
-        fileprivate(set) var needsLabName = false
         /// The lab's machine, if the text names exactly one.
         fileprivate(set) var machine: String?
         /// The lab's machine, if the text ends with a sentence such as "On app:".
@@ -82,7 +80,6 @@ struct Wording: Sendable {
         where spelt != text {
             for cue in kinds.filter(cuesOfPhrases(in: spelt).has) {
                 cues.found[cue] = false
-                cues.needsLabName = true
             }
         }
         return cues

@@ -1,7 +1,7 @@
 # The words by which the check notices that a block is not simply the next thing to type. A language that is added here,
 # or under `runbook.words` of a manifest, needs no code. docs/profile.schema.json explains the keys and the notation.
 #
-# A phrase that ends in `!` leaves no doubt. It stops a drill under `schema: 1` too, so no phrase gains that mark later.
+# A phrase that ends in `!` leaves no doubt. With `reading: wide`, only a setting for that block can then decide.
 english:
   common: >-
     the and is are was were be been to of for from with without that this these those it its if then when not you your
@@ -14,12 +14,12 @@ english:
     pi pis laptop workstation pod pods container containers bastion box router hypervisor primary replica standby console
   steps: step phase stage part task
   place: |
-    ^ on|from ? ? ? MACHINE ? $ !
-    ^ on|from ? ? ? MACHINE , run|type|execute !
-    ^ as root on ? ? ? MACHINE !
-    ( on ? ? MACHINE ) !
-    ^ ssh to|into ? ? ? MACHINE !
-    ^ run|execute|type * on ? ? MACHINE $ !
+    ^ on|from ? ? ? MACHINE ? $
+    ^ on|from ? ? ? MACHINE , run|type|execute
+    ^ as root on ? ? ? MACHINE
+    ( on ? ? MACHINE )
+    ^ ssh to|into ? ? ? MACHINE
+    ^ run|execute|type * on ? ? MACHINE $
     ^|( on|from|inside|within ? ? ? MACHINE
     ^ on|inside ? NAME $|,
     ^ in the|a|its|that ? ? pod|container|shell|console|chroot $|,
@@ -147,7 +147,7 @@ french:
     portable pod pods conteneur conteneurs container bastion routeur hyperviseur console
   steps: étape phase partie
   place: |
-    ^ sur|depuis ? ? ? MACHINE ? $ !
+    ^ sur|depuis ? ? ? MACHINE ? $
     ^|( sur|depuis|dans|côté ? ? ? MACHINE
     ^ sur|depuis ? NAME $|,
     ^ à l intérieur ? ? ? MACHINE

@@ -1,5 +1,4 @@
 import Basics
-import DrillManifest
 import Evidence
 import Questions
 import Surveys
@@ -26,8 +25,7 @@ struct AnswersCheck: Check {
         let usedEntriesOfMayDiffer = check.differences.flatMap { $0.entries(among: judged.declarations) }
         return CheckResult(
             name: "answers", objections: [check.failure, check.doubt].compactMap(\.self),
-            success: check.success, usedDeclarations: usedEntriesOfMayDiffer,
-            isEnforced: judged.isEnforced && judged.record.rules?.schema.accountsForDamage == true)
+            success: check.success, usedDeclarations: usedEntriesOfMayDiffer)
     }
 
     private var differences: [AnswerDifference] {

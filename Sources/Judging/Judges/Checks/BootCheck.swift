@@ -7,7 +7,7 @@ enum BootCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         var result = CheckResult(
             name: judged.record.change?.plan.nameOfLastCheck ?? "restart after the recovery",
-            objections: objections(to: judged, filling: &verdict), isEnforced: judged.isEnforced)
+            objections: objections(to: judged, filling: &verdict))
         if let change = judged.record.change {
             result.success = change.renewed.map { "the lab is healthy after a restart of \($0.inWords)" }
             if let note = change.plan.note(onJobsOf: change.savedBefore) { verdict.note(note) }

@@ -6,7 +6,7 @@ enum CompletenessCheck: Check {
         let record = judged.record
         let nothingApplied = ChangeCheck(judged)?.nothingApplied ?? []
         let objections = unreportedEnding(of: record) + unreportedDoubts(of: record) + nothingApplied
-        return CheckResult(objections: objections, isEnforced: judged.isEnforced)
+        return CheckResult(objections: objections)
     }
 
     private static func unreportedEnding(of record: CaseRecord) -> [Objection] {

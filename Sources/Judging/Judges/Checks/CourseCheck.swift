@@ -1,4 +1,3 @@
-import DrillManifest
 import Evidence
 
 /// Checks that a drill ran all of its phases, and that the section recovered the lab in time.
@@ -65,8 +64,7 @@ enum CourseCheck {
         if !record.section.isFollowed { return "following its section" }
         if record.healthy == nil { return "waiting until the lab was healthy" }
         if record.ledger.readings.isEmpty { return "checking its ledger" }
-        let lacksSurvey =
-            record.rules?.schema.judgesBySurvey == true && record.survey?.readings.isEmpty == true
+        let lacksSurvey = record.survey?.readings.isEmpty == true
         return lacksSurvey ? "a second survey" : nil
     }
 

@@ -8,15 +8,12 @@ enum CrashCheck {
         let crashes = record.crashes
         let newCrashes = crashes.dying
         if !newCrashes.isEmpty { return [objection(toNewCrashes: newCrashes)] }
-        let olderCrashes = crashes.stillDying.map { "\($0) was already crashing before the fault" }
-        if crashes.mustBeginCalm, let words = olderCrashes.first {
+        if let service = crashes.stillDying.first {
+            let words = "\(service) was already crashing before the fault"
             return [.unproven(.health, "the lab was not healthy at the start: \(words)")]
         }
         // These notes quote the output of crashed services, which may contain production's data.
         if !record.withholdsOutput {
-            for words in olderCrashes {
-                verdict.note("The \(words). With `schema: 2` this case would be unproven.")
-            }
             let crashedAndNotRestarted = crashes.down
             for service in crashedAndNotRestarted {
                 verdict.note("The \(service) has not been started again yet.")

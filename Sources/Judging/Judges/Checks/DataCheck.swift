@@ -1,5 +1,4 @@
 import Basics
-import DrillManifest
 import Evidence
 import Surveys
 
@@ -10,14 +9,13 @@ enum DataCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let firstSurvey = judged.surveys.first else { return CheckResult() }
         addSurveys(of: judged, to: &verdict)
-        guard judged.record.rules?.schema.judgesBySurvey == true else { return CheckResult() }
-        let usedEntriesOfMayDiffer: [String] = judged.surveys.flatMap(\.all.usedDeclarations)
+        let usedEntriesOfMayDiffer: [String] = judged.surveys.flatMap(\.comparison.usedDeclarations)
         let listedName = judged.isChange ? "data" : nil
         return CheckResult(
             name: listedName,
             objections: firstSurvey.objections + objectionsAfterJobs(in: judged),
             success: judged.summary?.success,
-            usedDeclarations: usedEntriesOfMayDiffer, isEnforced: judged.isEnforced)
+            usedDeclarations: usedEntriesOfMayDiffer)
     }
 
     private static func addSurveys(of judged: JudgedCase, to verdict: inout Verdict) {

@@ -19,6 +19,6 @@ enum IgnoredCheck: Check {
             ["the lab cannot show what this change does in production"]
                 + objects.map { "\($0.path): \($0.reason ?? "")" },
             next: "Check this part yourself. `drillctl gate` then asks for your approval.")
-        return CheckResult(objections: [.unproven(.notApplied, explanation)], isEnforced: judged.isEnforced)
+        return CheckResult(objections: [.unproven(.notApplied, explanation)])
     }
 }

@@ -22,7 +22,7 @@ enum JobsCheck: Check {
         return CheckResult(
             name: judged.isChange ? "backups" : "scheduled jobs after the recovery",
             objections: objections, success: comparison.success,
-            usedDeclarations: usedEntriesOfMayDiffer, isEnforced: judged.isEnforced)
+            usedDeclarations: usedEntriesOfMayDiffer)
     }
 
     private static func objectionsToProblems(
@@ -121,7 +121,7 @@ extension JudgedCase {
     ///
     /// A job is blamed if one of these differences was first seen just after that job had run.
     var destructiveJobs: [String] {
-        let differences = surveys.dropFirst().flatMap(\.counted.differences)
+        let differences = surveys.dropFirst().flatMap(\.comparison.differences)
         let itemIDs = Set(differences.map(\.item.id))
         let descriptions = Set(differences.map(\.words))
         // Blame a job only for damage that the last survey still shows. Normally the descriptions must be equal,

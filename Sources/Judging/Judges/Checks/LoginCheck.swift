@@ -13,7 +13,6 @@ enum LoginCheck: Check {
             Objection.failed(.login, "a new SSH login with sudo no longer works on \(machine): \(error)")
         }
         return CheckResult(
-            name: "login", objections: objections, success: "a new SSH login with sudo works as before",
-            isEnforced: judged.isEnforced)
+            name: "login", objections: objections, success: "a new SSH login with sudo works as before")
     }
 }

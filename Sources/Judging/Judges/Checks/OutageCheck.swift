@@ -12,7 +12,7 @@ enum OutageCheck: Check {
             Outage(probe: probe, span: span, limit: OutageLimit(of: probe, in: record))
         }
         report(outages, of: record, in: &verdict)
-        var result = CheckResult(name: "pages and ports", isEnforced: judged.isEnforced)
+        var result = CheckResult(name: "pages and ports")
         if let userLimit = record.declaredOutage { result.usedDeclarations = [userLimit.entry] }
         guard let worst = worst(of: outages) else { return result }
         let words = "\(worst.probe) was down for \(worst.seconds.asTime); \(worst.limit.words)"

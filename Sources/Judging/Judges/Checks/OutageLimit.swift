@@ -34,7 +34,7 @@ struct OutageLimit {
 extension CaseRecord {
     /// Whether a change has failed for good, because it has deleted a claim with its data.
     package var hasLostClaim: Bool {
-        change?.schema.judgesChangesBySurvey == true && rules.flatMap { survey?.hasLostClaim(by: $0) } == true
+        change != nil && rules.flatMap { survey?.hasLostClaim(by: $0) } == true
     }
 
     /// Whether the cost of a plain restart could excuse an outage of this verdict.

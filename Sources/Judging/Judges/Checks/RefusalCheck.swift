@@ -29,8 +29,7 @@ enum RefusalCheck: Check {
             verdict.change?.insert(.init(.declared, refusal.label, refusal.detail))
         }
         var result = CheckResult(
-            name: "statements", usedDeclarations: refusals.map(\.label).flatMap(judged.declarations.matching),
-            isEnforced: judged.isEnforced)
+            name: "statements", usedDeclarations: refusals.map(\.label).flatMap(judged.declarations.matching))
         guard !undeclared.isEmpty else { return result }
         let quoted = undeclared.prefix(mostQuoted).map { "\($0.place): \($0.message), at `\($0.statement)`" }
         let more = undeclared.count > mostQuoted ? ["and \(undeclared.count - mostQuoted) more"] : []

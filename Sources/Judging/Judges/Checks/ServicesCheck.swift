@@ -1,5 +1,4 @@
 import Basics
-import DrillManifest
 import Evidence
 import Surveys
 
@@ -33,17 +32,12 @@ enum ServicesCheck: Check {
             name: judged.isChange ? "services" : nil,
             objections: objection.map { [services.lackOfLab ?? $0] } ?? [],
             success: "no service is down that ran in the base, or that the change has started",
-            usedDeclarations: declared.flatMap { judged.declarations.matching($0.service.label) },
-            isEnforced: isEnforced(in: record))
+            usedDeclarations: declared.flatMap { judged.declarations.matching($0.service.label) })
     }
 
     /// Whether a service is down after a change, so that its jobs and its reboot need not be tried.
     static func failsChange(_ record: CaseRecord) -> Bool {
-        isEnforced(in: record) && failures(in: record).contains { !$0.isAfterBoot }
-    }
-
-    private static func isEnforced(in record: CaseRecord) -> Bool {
-        record.change?.schema.judgesChangesBySurvey ?? (record.rules?.schema.accountsForDamage == true)
+        failures(in: record).contains { !$0.isAfterBoot }
     }
 
     private static func failures(in record: CaseRecord) -> [Finding] {

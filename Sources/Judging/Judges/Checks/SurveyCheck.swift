@@ -1,4 +1,3 @@
-import DrillManifest
 import Evidence
 import Surveys
 
@@ -11,31 +10,27 @@ struct SurveyCheck {
     private let rules: RecoveryRules
     private let reading: SurveyRecord.Reading
     private let quietRuns: [QuietRun]
-    /// The findings under the rules of the newest schema.
-    let all: SurveyComparison
-    /// The findings under the rules of this case's schema.
-    let counted: SurveyComparison
+    let comparison: SurveyComparison
 
     /// Returns one check for each survey after the recovery, up to the first survey that has differences.
     static func all(in record: CaseRecord) -> [SurveyCheck] {
         guard let survey = record.survey, let rules = record.rules else { return [] }
         var checks: [SurveyCheck] = []
         for (index, reading) in survey.readings.enumerated() {
-            let all = survey.compare(reading.after, at: index, by: rules)
             let check = SurveyCheck(
                 record: record, survey: survey, rules: rules, reading: reading,
-                quietRuns: survey.quietRuns(for: reading.after, at: index), all: all,
-                counted: rules.counted(of: all))
+                quietRuns: survey.quietRuns(for: reading.after, at: index),
+                comparison: survey.compare(reading.after, at: index, by: rules))
             checks.append(check)
-            if !check.counted.differences.isEmpty { break }
+            if !check.comparison.differences.isEmpty { break }
         }
         return checks
     }
 
     var objections: [Objection] {
-        guard !counted.differences.isEmpty else { return doubts }
+        guard !comparison.differences.isEmpty else { return doubts }
         // If a survey during the case timed out, we cannot tell what caused the differences.
-        let differences: Explanation = "these differ: \(Explanation(counted.differences.facts))"
+        let differences: Explanation = "these differ: \(Explanation(comparison.differences.facts))"
         return [timeout(in: surveysDuringTheCase, besides: differences) ?? objectionToDifferences]
     }
 
@@ -47,26 +42,27 @@ struct SurveyCheck {
     /// The reasons why the case is unproven although no difference was found.
     private var doubts: [Objection] {
         var doubts: [Objection] = []
-        if counted.isIncomplete {
-            let unread = Explanation(counted.unread)
+        if comparison.isIncomplete {
+            let unread = Explanation(comparison.unread)
             doubts.append(
                 .unproven(.survey, "what was read before \(record.event) cannot be read now: \(unread)"))
         }
         let allSurveys = [survey.before, reading.after] + surveysDuringTheCase
-        if rules.schema.accountsForDamage, let timedOut = timeout(in: allSurveys) { doubts.append(timedOut) }
-        if !counted.unseen.isEmpty { doubts.append(objectionToUnseenItems) }
+        if let timedOut = timeout(in: allSurveys) { doubts.append(timedOut) }
+        if !comparison.unseen.isEmpty { doubts.append(objectionToUnseenItems) }
         return doubts
     }
 
     private var objectionToUnseenItems: Objection {
-        var objection = Objection.unproven(.notSeen, Explanation(counted.unseen.facts))
+        var objection = Objection.unproven(.notSeen, Explanation(comparison.unseen.facts))
         objection.listedFacts = objection.explanation.facts.count
         return objection
     }
 
     /// If a quiet run that might have explained the differences went wrong, the case is only unproven.
     private var objectionToDifferences: Objection {
-        let lines = record.change == nil ? counted.differences.facts : Effect.facts(of: counted.differences)
+        let lines =
+            record.change == nil ? comparison.differences.facts : Effect.facts(of: comparison.differences)
         let facts = Explanation(lines)
         var objection: Objection
         if let error = errorOfQuietRun {
@@ -76,7 +72,7 @@ struct SurveyCheck {
         } else {
             // The failure counts as a timeout if a longer wait might have removed every difference. An example is a
             // service that is still starting.
-            let wait = counted.mayAllPass ? reading.wait : nil
+            let wait = comparison.mayAllPass ? reading.wait : nil
             objection = .failed(.survey, facts + Explanation(likelyCauses), withoutOutput: facts, after: wait)
         }
         objection.listedFacts = facts.facts.count
@@ -94,14 +90,14 @@ struct SurveyCheck {
     /// At most one sentence, which names the section's HTTP request that probably caused the differences.
     private var likelyCauses: [String] {
         let words = "the likely cause is the request at"
-        if all.isHarmedByRequests, let request = survey.plainRequests.last {
+        if comparison.isHarmedByRequests, let request = survey.plainRequests.last {
             return ["\(words) \(request), which may change no more than \(MaskLimit.few) cells"]
         }
         var unrepeatedRequests = survey.otherRequests
         if quietRuns.contains(where: \.lacksRequest) { unrepeatedRequests += survey.plainRequests }
         // An HTTP request in the section may change a value, such as a counter of visits. If no quiet run could repeat
         // the request, that new value looks like damage. So name the request, unless data is missing too.
-        guard counted.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
+        guard comparison.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
         return ["\(words) \(request), which a quiet run cannot repeat"]
     }
 
@@ -116,25 +112,25 @@ struct SurveyCheck {
     }
 
     private var unread: [String] {
-        var descriptions = counted.unread.map(record.shown)
+        var descriptions = comparison.unread.map(record.shown)
         if !record.surveysData { descriptions.append("all data, since a real backup replaces it") }
         return descriptions
     }
 
     var limits: [String] {
-        let words = SurveyWords(caseName: record.draft.case, rules: rules, all: all, counted: counted)
+        let words = SurveyWords(caseName: record.draft.case, comparison: comparison)
         return words.notes(unread: unread, isFirstReading: false)
     }
 
     /// The `survey` part of the verdict, without the list of the items that the fault damaged.
     var summary: Verdict.Survey {
         var report = Verdict.Survey(
-            compared: counted.compared, differences: counted.differences.lines,
-            declared: counted.declared.map(\.words), changesByItself: counted.churning,
-            onlyCounted: counted.onlyCounted, notRead: unread, seconds: survey.seconds)
+            compared: comparison.compared, differences: comparison.differences.lines,
+            declared: comparison.declared.map(\.words), changesByItself: comparison.churning,
+            onlyCounted: comparison.onlyCounted, notRead: unread, seconds: survey.seconds)
         report.quietRuns = quietRuns.map { "\($0.id): \($0.plan.words)" }.distinct
         report.warnedItems = warnedItems
-        report.declaredItems = counted.declared.labels
+        report.declaredItems = comparison.declared.labels
         report.scheduledJobs = scheduledJobs
         return report
     }
@@ -143,12 +139,8 @@ struct SurveyCheck {
     ///
     /// It is nil if there are none, or if the survey already keeps the case from passing.
     private var warnedItems: [String]? {
-        let hasFindings = !counted.differences.isEmpty || !counted.unseen.isEmpty
-        if rules.schema.judgesBySurvey, hasFindings { return nil }
-        // This manifest's rules have raised no objection, so anything that stricter rules find is only a warning.
-        let findingsOfStrictestRules = all.differences + all.unseen
-        let harmlessLosses = all.tolerated + all.excused
-        return (findingsOfStrictestRules + harmlessLosses).labels
+        let hasFindings = !comparison.differences.isEmpty || !comparison.unseen.isEmpty
+        return hasFindings ? nil : (comparison.tolerated + comparison.excused).labels
     }
 
     /// For the label of each crontab, CronJob and timer, the number of jobs that it holds.
@@ -165,22 +157,19 @@ struct SurveyCheck {
     func fill(_ verdict: inout Verdict, isFirstReading: Bool) {
         let destruction = self.destruction
         verdict.survey = summaryWithDamage(destruction)
-        var words = SurveyWords(caseName: verdict.case, rules: rules, all: all, counted: counted)
+        var words = SurveyWords(caseName: verdict.case, comparison: comparison)
         words.neverDestroyed = destruction?.neverDestroyed ?? [:]
         if isFirstReading, !words.warnings.isEmpty {
             verdict.warnings = (verdict.warnings ?? []) + words.warnings
         }
         for note in words.notes(unread: unread, isFirstReading: isFirstReading) { verdict.noteOnce(note) }
-        for sentence in counted.advice where rules.schema.judgesBySurvey { verdict.advise(sentence) }
+        for sentence in comparison.advice { verdict.advise(sentence) }
     }
 
     private func summaryWithDamage(_ destruction: Destruction?) -> Verdict.Survey {
         var report = summary
-        if rules.schema.judgesBySurvey {
-            let damagedItems = all.accounts.map(Verdict.Survey.Hit.init)
-            let descriptionsOfUncheckedItems = all.unseen.map(\.words)
-            report.account(for: damagedItems, notSeen: descriptionsOfUncheckedItems)
-        }
+        let damagedItems = comparison.accounts.map(Verdict.Survey.Hit.init)
+        report.account(for: damagedItems, notSeen: comparison.unseen.map(\.words))
         if let destruction {
             report.destroyed = destruction.whole
             report.partlyDestroyed = destruction.partial
@@ -193,11 +182,11 @@ struct SurveyCheck {
     /// To find the second kind, we must know what the faults of all other cases damage. The value is nil if that is
     /// unknown, if the targets of this case's fault are unknown, or if data is not compared.
     private var destruction: Destruction? {
-        guard rules.schema.judgesBySurvey, record.surveysData else { return nil }
+        guard record.surveysData else { return nil }
         guard let ownTargets = rules.targets, let otherTargets = rules.targetsOfOthers else { return nil }
         return Destruction(
-            in: survey.before, history: survey.history, own: ownTargets, others: otherTargets, comparison: all
-        )
+            in: survey.before, history: survey.history, own: ownTargets, others: otherTargets,
+            comparison: comparison)
     }
 }
 

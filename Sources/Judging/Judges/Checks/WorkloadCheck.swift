@@ -1,5 +1,4 @@
 import Basics
-import DrillManifest
 import Evidence
 import Surveys
 
@@ -37,15 +36,14 @@ struct WorkloadCheck: Check {
         return CheckResult(
             name: "pods", objections: [check.failure, check.doubt].compactMap(\.self),
             success: "no lease is newly left to end, and \(probes) of new containers were tried",
-            usedDeclarations: findings.flatMap { judged.declarations.matching($0.label) },
-            isEnforced: judged.isEnforced)
+            usedDeclarations: findings.flatMap { judged.declarations.matching($0.label) })
     }
 
     /// Whether the change is certain to fail.
     ///
     /// A container that is about to be killed would confuse the later checks.
     static func hasFailed(_ record: CaseRecord) -> Bool {
-        record.change?.schema.judgesChangesBySurvey == true && WorkloadCheck(record)?.failure != nil
+        WorkloadCheck(record)?.failure != nil
     }
 
     private func isDeclared(_ finding: Finding) -> Bool { !declarations.matching(finding.label).isEmpty }

@@ -43,10 +43,6 @@ package struct CaseRecord: Codable, Sendable {
         package var down: [String] = []
         /// Whether the case had to wait, to see if a service crashes again.
         package var didWait = false
-        /// Whether the case is unproven if a service was already crashing before the fault, and still crashes.
-        ///
-        /// If false, such a service only gets a note in the verdict.
-        package var mustBeginCalm = false
     }
 
     /// The git setting with which the user allows output that may quote production's data from a real backup.
@@ -82,8 +78,6 @@ package struct CaseRecord: Codable, Sendable {
     package var answers: AnswersRecord?
     /// The answers behind the manifest's `logins`, which are asked once, after the last survey.
     package var logins: AnswersRecord?
-    /// Nil unless a fidelity gate has changed the lab.
-    package var gateFindings: GateFindings?
     /// The machines that were restarted after the recovery, and came up healthy.
     package var rebooted: [String]?
     package var host = HostRecord()

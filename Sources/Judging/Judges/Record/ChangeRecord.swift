@@ -1,16 +1,8 @@
-package import DrillManifest
 package import Evidence
 package import Surveys
 
 /// The part of a case's record that exists only for an applied change.
 package struct ChangeRecord: Codable, Sendable {
-    /// The schema whose rules judge the change; the first three schemas have the same rules.
-    package var schema: ProfileManifest.Version {
-        get { isEnforced ? .four : .three }
-        set { isEnforced = newValue.judgesChangesBySurvey }
-    }
-    /// Kept records store the schema under this key.
-    private var isEnforced: Bool
     /// For each drill, by its name, the paths, databases and machines that its faults damage.
     let drills: [String: Targets]
     /// For each drill that restores a backup of production, by its name, the data that its faults damage.
@@ -74,8 +66,7 @@ package struct ChangeRecord: Codable, Sendable {
         fileCount > 0 && notApplied.count == fileCount && !MissedPlays.areAmong(notApplied)
     }
 
-    package init(schema: ProfileManifest.Version, drills: [String: Targets], fileCount: Int) {
-        isEnforced = schema.judgesChangesBySurvey
+    package init(drills: [String: Targets], fileCount: Int) {
         self.drills = drills
         self.fileCount = fileCount
     }

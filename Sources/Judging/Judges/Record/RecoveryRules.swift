@@ -1,16 +1,7 @@
-package import DrillManifest
 package import Surveys
 
 /// The conditions that a recovery must meet in one case, in addition to the health checks and the ledger.
 package struct RecoveryRules: Codable, Sendable {
-    /// The schema whose rules judge the case; the first two schemas have the same rules.
-    package var schema: ProfileManifest.Version {
-        get { accountsForDamage ? .four : areEnforced ? .three : .two }
-        set {
-            areEnforced = newValue.judgesBySurvey
-            accountsForDamage = newValue.accountsForDamage
-        }
-    }
     /// The names of the manifest's `baseline` commands, whose output must be the same before and after the recovery.
     package var baselines: [String] = []
     /// The machines whose disks the fault destroys.
@@ -29,9 +20,6 @@ package struct RecoveryRules: Codable, Sendable {
     package var targets: Targets?
     /// Like ``targets``, but for the faults of all other cases.
     package var targetsOfOthers: Targets?
-    // Kept records store the schema under these two keys.
-    private var areEnforced = false
-    private var accountsForDamage = false
 
-    package init(schema: ProfileManifest.Version) { self.schema = schema }
+    package init() {}
 }

@@ -1,4 +1,3 @@
-import DrillManifest
 package import Surveys
 
 /// The surveys of a case, and the quiet runs that it has used.
@@ -113,7 +112,7 @@ package struct SurveyRecord: Codable, Sendable {
     /// No later check can alter that verdict.
     package func hasLostClaim(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
-        return rules.counted(of: compare(after, at: 0, by: rules)).hasLostClaim
+        return compare(after, at: 0, by: rules).hasLostClaim
     }
 
     /// Whether the recovery changed the lab's set-up, which means its settings, accounts or roles.
@@ -187,7 +186,7 @@ package struct SurveyRecord: Codable, Sendable {
     /// The lab was healthy by this time.
     package var lastReadingBegan: Double? { readings.last?.wait.span.lowerBound }
 
-    /// Compares a survey that is not yet in ``readings`` with the first survey, by the rules of the newest schema.
+    /// Compares a survey that is not yet in ``readings`` with the first survey.
     package func compare(_ after: LabSurvey, by rules: RecoveryRules) -> SurveyComparison {
         compare(after, at: readings.count, by: rules)
     }
@@ -247,12 +246,5 @@ package struct SurveyRecord: Codable, Sendable {
         let ended = services?.ended ?? []
         afterChange.items.removeAll { ended.contains($0.label) }
         kept.addServices(of: afterChange, booted: laterSurvey, churn: churn)
-    }
-}
-
-extension RecoveryRules {
-    /// Returns the findings by which the case is judged; an older schema has milder rules, and so fewer findings.
-    package func counted(of all: SurveyComparison) -> SurveyComparison {
-        schema.accountsForDamage ? all : all.withoutExtras
     }
 }

@@ -42,11 +42,11 @@ package struct GitSeed: Provisioner {
         }
     }
 
-    /// The tree of a `from` that is no declared clone: a folder of the profile's own files, or with `schema: 1` any clone.
+    /// The tree of a `from` that is no declared clone, but a folder of the profile's own files.
     private static func unboundTree(at from: YAMLNode, _ components: Components) throws -> WorkingTree {
         let files = components.files
         let written = try from.string()
-        guard !files.bindsClones || SeededClone.isOwn(written, among: files.ownPaths) else {
+        guard SeededClone.isOwn(written, among: files.ownPaths) else {
             throw from.error(
                 "no `git` step of `provision` has this `from`, so no verdict is bound to it; add one")
         }

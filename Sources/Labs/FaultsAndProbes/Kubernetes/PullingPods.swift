@@ -42,7 +42,7 @@ package struct PullingPods {
             }
         }
         return byRegistry.sorted { $0.key < $1.key }.map { registry, names in
-            let canStay = manifest.version.hasResolver && has(downloads?.hosts, registry)
+            let canStay = has(downloads?.hosts, registry)
             let line = "duringDrills: [\(HostSet(having: registry)?.rawValue ?? registry)]"
             return
                 "warning: these pods will not start again, since `imagePullPolicy: Always` needs "

@@ -79,7 +79,7 @@ package struct StoreSearch {
         return survey.replicas(of: primary).filter { $0.name == primary.name }.map(\.place)
     }
 
-    private var databases: [LabSurvey.Item] { survey.items(.database).filter { !$0.isExtra } }
+    private var databases: [LabSurvey.Item] { survey.items(.database).filter { !$0.isPeripheral } }
 
     /// Where a client reaches a database, a server or a folder.
     private func home(of item: LabSurvey.Item) -> MachineStore.Place? {
@@ -139,7 +139,7 @@ package struct StoreSearch {
 
     private var folders: [FoundData] {
         (survey.items(.volume) + survey.items(.folder))
-            .filter { $0.within.isEmpty && !$0.isExtra && !hasOnlyDatabases($0) }
+            .filter { $0.within.isEmpty && !$0.isPeripheral && !hasOnlyDatabases($0) }
             .compactMap { item in
                 let path = machines.contains(item.place) ? item.about["path"] : nil
                 return found(.folder, item.name.fileName, at: item, ["path": path])
@@ -152,7 +152,9 @@ package struct StoreSearch {
         let name = "\(folder.kind.rawValue) \(folder.name)"
         return databases.contains { $0.place == folder.place && $0.about["path"]?.isAt(root) == true }
             && folder.about["summed"] == nil
-            && !survey.items(.file).contains { $0.place == folder.place && $0.within == name && !$0.isExtra }
+            && !survey.items(.file).contains {
+                $0.place == folder.place && $0.within == name && !$0.isPeripheral
+            }
     }
 
     private static func findingServer(in folder: String) -> String {

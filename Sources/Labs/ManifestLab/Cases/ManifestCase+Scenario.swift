@@ -11,7 +11,7 @@ extension ManifestCase {
     func complete(_ scenario: inout Scenario, in system: ManifestSystem) {
         let profile = system.profile
         let testbed = system.testbed
-        var rules = RecoveryRules(schema: profile.manifest.version)
+        var rules = RecoveryRules()
         rules.mayDiffer = entry.mayDiffer
         rules.discards = entry.discards
         rules.lagging = backup.isEmpty ? entry.allowedLoss : []

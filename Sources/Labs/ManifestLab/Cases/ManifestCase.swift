@@ -24,7 +24,7 @@ package struct ManifestCase: Sendable {
     /// Decodes a case of a drill; `shared` are the capabilities that every case of the profile needs.
     init(
         _ entry: ProfileManifest.CaseEntry, drill: ProfileManifest.DrillEntry, needs shared: Set<Capability>,
-        schema: ProfileManifest.Version, components: Components
+        components: Components
     ) throws {
         self.entry = entry
         backup = try entry.backup.map(components.action)
@@ -66,9 +66,7 @@ package struct ManifestCase: Sendable {
             healsItself: entry.healsItself != nil)
         declared.needsLimits = needsLimits
         declared.readsRealBackups = !realBackups.isEmpty
-        declared.limitsContainers = schema.limitsContainers
         declared.night = entry.night
-        declared.trustsOnce = schema.trustsOnce
         declared.mayDiffer = entry.mayDiffer
         declared.skipRestart = drill.skipRestart
         self.declared = declared

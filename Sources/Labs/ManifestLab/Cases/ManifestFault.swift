@@ -7,26 +7,18 @@ import Synchronization
 /// The fault of a manifest's case, in one sandbox.
 final class ManifestFault: RecheckedFault {
     private let of: ManifestCase
-    private let health: HealthCheck
-    private let schema: ProfileManifest.Version
     private let testbed: Testbed
     private let lasting: LastingFaults
     private let argo: ArgoReactions?
-    /// Why a `confirm` may have held even before the fault; only `schema: 1` continues despite this doubt.
-    private let earlyDoubt = Mutex<String?>(nil)
-    /// Whether a probe or an expectation failed while the fault was there; checked only for `schema: 1`.
-    private let isSeenOtherwise = Atomic(false)
     private let hasStruck = Atomic(false)
     /// The broken folders that their services no longer use.
     private let deserted = Mutex<Set<String>>([])
 
     init(of one: ManifestCase, in system: ManifestSystem) {
         of = one
-        health = system.profile.health
-        schema = system.profile.manifest.version
         testbed = system.testbed
         lasting = system.lasting
-        argo = ArgoReactions(health: health, gitOps: system.profile.gitOps)
+        argo = ArgoReactions(health: system.profile.health, gitOps: system.profile.gitOps)
     }
 
     var kind: String { of.inject.map(\.summary).joined(separator: ", ") }
@@ -52,10 +44,9 @@ final class ManifestFault: RecheckedFault {
                     "\(one.probe.summary) cannot confirm the fault, since it already succeeds before the fault",
                     lastSeen: seen)
             case .none(let error):
-                let doubt =
+                throw DrillError(
                     "\(one.probe.summary) gave no answer before the fault, so it may always succeed (\(error))"
-                guard !schema.faultMustBeGone else { throw DrillError(doubt) }
-                earlyDoubt.withLock { $0 = doubt }
+                )
             }
         }
         for action in of.inject { try await action.prepare(in: testbed) }
@@ -84,12 +75,6 @@ final class ManifestFault: RecheckedFault {
         return seen.joined(separator: "; ")
     }
 
-    func didConfirm() async {
-        guard !schema.faultMustBeGone else { return }
-        let fails = await HealthCheck(probes: health.probes + of.expect.probes).anyFails(in: testbed)
-        isSeenOtherwise.store(fails, ordering: .relaxed)
-    }
-
     func awaitReactions() async -> String? {
         // The other faults change no object of Kubernetes.
         let mayChangeObjects = of.inject.contains {
@@ -104,12 +89,12 @@ final class ManifestFault: RecheckedFault {
     }
 
     func awaitEnd(within longer: Duration?) async throws -> FaultEnd {
-        var doubt = earlyDoubt.withLock(\.self)
+        var doubt: String?
         var isLate = try await lasting.awaitEnd(person: longer)
         for one in of.confirm where !one.readsHistory {
             if let folder = one.folder, deserted.withLock({ $0.contains(folder.description) }) { continue }
             let (answer, hasHeld) = try await ConfirmProbe.awaitEnd(
-                within: (schema.faultMustBeGone ? longer : nil) ?? one.within * testbed.slowdown,
+                within: longer ?? one.within * testbed.slowdown,
                 every: one.probe.interval * testbed.slowdown
             ) { try await one.ask(in: testbed) }
             switch answer {
@@ -117,21 +102,18 @@ final class ManifestFault: RecheckedFault {
             case .none(let error):
                 doubt = "\(one.probe.summary) gives no answer, so the fault may still be there (\(error))"
             case .holds(let seen):
-                // A component's own probe never reads history and no `schema: 1` manifest relies on it, so fail at once.
+                // A component's own probe never reads history, so it needs no advice about that.
                 if one.probe is OwnProbe {
                     throw FaultRemains(seen, folder: one.folder.map { ($0.machine, $0.path) })
                 }
-                let remains = FaultRemains(
+                throw FaultRemains(
                     seen.hasPrefix(one.probe.summary) ? seen : "\(one.probe.summary) sees: \(seen)",
                     next:
                         "Have the section remove the fault. Only if this `confirm` reads a log or a counter, give it `history: true`."
                 )
-                guard !schema.faultMustBeGone else { throw remains }
-                doubt = remains.description
             }
         }
-        guard let doubt else { return isLate && schema.faultMustBeGone ? .goneLate : .gone }
-        return isSeenOtherwise.load(ordering: .relaxed)
-            ? .noted("With `schema: 2` this case would not pass: \(doubt).") : .unproven(doubt)
+        if let doubt { return .unproven(doubt) }
+        return isLate ? .goneLate : .gone
     }
 }

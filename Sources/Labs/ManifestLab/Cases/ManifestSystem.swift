@@ -104,8 +104,6 @@ struct ManifestSystem: SurveyedSystem {
         }
     }
 
-    var mustBeginCalm: Bool { profile.manifest.version.mustBeginCalm }
-
     func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service] {
         try await testbed.services(since: seconds, onlyDeaths: onlyDeaths)
     }

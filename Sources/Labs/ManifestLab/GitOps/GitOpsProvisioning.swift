@@ -94,7 +94,7 @@ struct Deployment: Provisioner {
         try await gitOps.deploy(in: testbed, drillFiles: drillFiles)
         guard let settle else { return }
         let findings = try await gitOps.follow(
-            isChange ? gitOps.change : .start, in: testbed, grace: nil, within: settle * testbed.slowdown,
+            isChange ? .change : .start, in: testbed, grace: nil, within: settle * testbed.slowdown,
             say: progress.note)
         for note in findings.notes { progress.note(note) }
     }

@@ -25,7 +25,7 @@ extension ManifestProfile {
     /// Adds everything that a saved deployment depends on to a cache key.
     func addDeployedInputs(to key: inout CacheKey) throws {
         guard let gitOps, let tree = manifest.files.tree else { return }
-        for name in ["schema", "gitops", "buckets", "provision"] {
+        for name in ["gitops", "buckets", "provision"] {
             key.add(name, string: try manifest.document.anyMapping()[name]?.canonicalText ?? "")
         }
         for (url, names) in gitOps.settings.references {

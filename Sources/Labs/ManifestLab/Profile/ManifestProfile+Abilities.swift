@@ -6,7 +6,7 @@ import Runbooks
 extension ManifestProfile {
     package var ownAbilities: ProfileAbilities {
         var abilities = ProfileAbilities()
-        abilities.schema = manifest.version
+        abilities.isSurveyed = true
         if !manifest.logins.isEmpty {
             abilities.logins = "\(manifest.logins.map { [$0.url, $0.user, $0.password] })"
         }

@@ -11,8 +11,7 @@ extension ManifestProfile {
     /// If Ansible cannot read the plays, they add no packages; running them then shows what is wrong.
     package func offeredPackages(cache: Cache) async throws -> [String] {
         let listed = manifest.image.offers
-        guard let tree = manifest.files.tree, gitOps == nil, !playbooks.isEmpty, !reachesDebiansMirror,
-            manifest.version.hasStockServers || !listed.isEmpty
+        guard let tree = manifest.files.tree, gitOps == nil, !playbooks.isEmpty, !reachesDebiansMirror
         else { return listed }
         let installation = try ansible(from: cache)
         let inventories = try await derivedInventories()

@@ -17,7 +17,6 @@ extension ManifestProfile {
             // Accept all of production's names: which have an Ingress is known only once the charts are deployed.
             + (gitOps == nil ? [] : manifest.production.names)
         profile.variables = Set(operatorSide.environment.keys)
-        profile.stoppingWeight = manifest.version.stoppingWeight
         let programs = cache.flatMap(ProgramList(of: manifest).read)
         let named = manifest.tools.filter { $0.users.contains(.operator) && !$0.isForPlans }.map(\.programs)
         let tools = programs?.tools ?? (named.contains(nil) ? nil : named.flatMap { $0 ?? [] })

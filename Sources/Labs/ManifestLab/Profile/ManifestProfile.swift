@@ -94,8 +94,7 @@ package struct ManifestProfile: OwnProfile {
         }
         cases = try manifest.drills.flatMap { drill in
             try drill.cases.map {
-                try ManifestCase(
-                    $0, drill: drill, needs: needs, schema: manifest.version, components: components)
+                try ManifestCase($0, drill: drill, needs: needs, components: components)
             }
         }
         gateComponents = try manifest.gates.reduce(into: [:]) { $0[$1.key] = try components.gate($1) }

@@ -38,7 +38,7 @@ package actor FailedBuild {
         let new = builder
         // A change of `image.offers` does not count, because new offers can be delivered to running machines.
         var image = old.image
-        if old.image?.hasOwnIndex == new.image?.hasOwnIndex { image?.offers = new.image?.offers ?? [] }
+        image?.offers = new.image?.offers ?? []
         let isSame: KeyValuePairs = [
             "the provider": old.provider.name == new.provider.name,
             "`tools`": old.tools == new.tools && old.image?.programs == new.image?.programs,
@@ -46,7 +46,6 @@ package actor FailedBuild {
                 && original.manifest.image.users == edited.manifest.image.users,
             "`machines`": old.plan.machines == new.plan.machines && old.plan.hosts == new.plan.hosts
                 && old.plan.wildcards == new.plan.wildcards,
-            "`schema`": original.manifest.version == edited.manifest.version,
             "`needs`": original.needs == edited.needs,
             "`production`": old.plan.production == new.plan.production,
         ]

@@ -13,7 +13,6 @@ extension ManifestProfile {
     /// - Parameter step: If it has `reads`, all other files exist but cannot be opened. If they were empty or missing,
     ///   a play could silently build another lab than production's.
     func viewOfPlays(in testbed: Testbed, for step: ProvisioningStep? = nil) throws -> Testbed {
-        guard manifest.version.hidesDrillFilesFromPlays || step?.reads != nil else { return testbed }
         let inputs = ProvisioningInputs(of: self)
         let files = FileManager.default
         let all = inputs.all + filesOfClones

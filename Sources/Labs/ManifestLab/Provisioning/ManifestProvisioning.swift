@@ -30,12 +30,7 @@ struct ManifestProvisioning: StagedProfile {
             architecture: .host, machines: machines,
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0), forwards: [])
         plan.folderEntry = snapshot
-        plan.isBounded = profile.manifest.version.boundsMachines
-        plan.limitsContainers = profile.manifest.version.limitsContainers
         plan.playsNeedVMs = !profile.needs.isEmpty
-        plan.hasStockServers = profile.manifest.version.hasStockServers
-        plan.hasStockSSHServer = profile.manifest.version.hasStockSSHServer
-        plan.hasResolver = profile.manifest.version.hasResolver
         if profile.manifest.base == BuiltInBase.threeNodes { plan.sharedFolder = BuiltInBase.volumes }
         for (entry, machine) in zip(entries, machines) {
             for alias in entry.aliases {

@@ -32,7 +32,6 @@ package struct ProvisioningInputs {
             return
         }
         settings += profile.versionsOfImages
-        if manifest.version.hidesDrillFilesFromPlays { settings += "\nthe other files are hidden" }
         if let tree = manifest.files.tree {
             add(tree.keeping(tree.paths.filter(includes)), as: "profile")
         } else {

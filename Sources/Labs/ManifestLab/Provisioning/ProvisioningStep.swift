@@ -87,7 +87,7 @@ extension ManifestProfile {
     func digestsOfSavedSteps() throws -> [String] {
         guard !savedSteps.isEmpty else { return [] }
         var key = CacheKey()
-        key.add("keys", string: "\(manifest.version) \(manifest.machineKeys)")
+        key.add("keys", string: manifest.machineKeys)
         key.add("addresses", string: "\(manifest.addressesInFiles.sorted(by: <))")
         try key.add("guard", folder: operatorSide.collections)
         if !images.isEmpty { key.add("images", string: versionsOfImages) }

@@ -26,7 +26,7 @@ package struct OwnCollection: Sendable {
 
     /// The repository's own collections that the profile's Ansible can use.
     package static func all(of manifest: ProfileManifest) -> [OwnCollection] {
-        manifest.version.findsOwnCollections ? manifest.files.tree.map(all(in:)) ?? [] : []
+        manifest.files.tree.map(all(in:)) ?? []
     }
 
     private init(_ file: String, in tree: WorkingTree) throws {

@@ -37,8 +37,8 @@ package enum TaskObstacle: CaseIterable {
             "a container has no kernel of its own: add the task to `ansible.leaveOut`, "
                 + "or use VMs with `needs: [own-kernel]`"
         case .cgroupControllers:
-            "k3s needs cgroup controllers: \(ResourceLimits.obstacle?.remedy ?? "set `schema: 3`"), "
-                + "or use VMs with `needs: [own-kernel]`"
+            "k3s needs cgroup controllers: " + (ResourceLimits.obstacle.map { "\($0.remedy), or " } ?? "")
+                + "use VMs with `needs: [own-kernel]`"
         case .device:
             "a container machine has no devices of its own: use VMs with `needs: [own-kernel]`, "
                 + "or let the device be a link to /dev/null, by a file in /etc/tmpfiles.d"

@@ -10,8 +10,6 @@ struct TypedPlays: Encodable {
     private let inventory: String
     /// What the sandbox has put into `ANSIBLE_CONFIG`; production has no such variable.
     private let configuration: String
-    /// Whether an inventory that does not exist fails the step; under an older schema it gives a warning.
-    private let isStrict: Bool
     private let options: [String]
     /// The `--skip-tags` options that all playbooks of the build have.
     private let skipping: [String]
@@ -28,7 +26,6 @@ struct TypedPlays: Encodable {
         productionPaths = manifest.production.inventory.flatMap { Self.paths(at: $0, in: tree) }?.map(inLab)
         inventory = inLab(first.inventory)
         configuration = inLab(manifest.ansible.configuration ?? "ansible.cfg")
-        isStrict = manifest.version.accountsForDamage
         skipping = first.skipping.filter { option in playbooks.allSatisfy { $0.skipping.contains(option) } }
         options = AnsiblePlaybook.options(
             withVariablesIn: playbooks.flatMap(\.variableFiles).distinct.map(inLab), of: manifest.files)

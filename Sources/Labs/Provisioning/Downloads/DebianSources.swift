@@ -2,11 +2,10 @@ import DrillEngine
 import DrillManifest
 import Machines
 
-/// Enables Debian's own apt sources, on machines that have a local package index, if their hosts can be reached.
+/// Enables Debian's own apt sources if their hosts can be reached.
 enum DebianSources {
     private static let script = #"""
         file=/etc/apt/sources.list.d/drill-downloads.list
-        [ -f "$0" ] || exit 0
         umask 022
         while read -r source; do
             host=${source#*://}

@@ -4,28 +4,21 @@ import DrillManifest
 import Machines
 
 /// The part of the download proxy that runs inside a sandbox, and passes connections on to squid's socket.
-enum DownloadRelay: Sendable {
-    /// One port, for programs that are told to use a proxy.
-    case proxyPort
-    /// The ports of these sources, for programs without proxy settings: the resolver points the sources' names here.
-    case byName([ProfileManifest.DownloadsEntry.Source])
-
-    /// Where programs are told to find ``proxyPort``.
-    static let proxyAddress = "\(LabPlan.operatorAddress):3128"
+struct DownloadRelay: Sendable {
+    /// It listens on the ports of these sources, and the resolver points their names here.
+    let sources: [ProfileManifest.DownloadsEntry.Source]
 
     /// The mirrors that are given as IP addresses.
     ///
     /// Machines send traffic for these to their gateway, so the running relay takes both the gateway's address and theirs.
     private var addresses: [String] {
-        guard case .byName(let sources) = self else { return [] }
-        return Set(sources.filter(\.isAddress).map(\.host)).filter {
+        Set(sources.filter(\.isAddress).map(\.host)).filter {
             !$0.hasPrefix("127.") && !$0.hasPrefix("\(LabPlan.subnet).")
         }.sorted()
     }
 
     /// Where it listens, as `ADDRESS:PORT`.
     private var listeners: [String] {
-        guard case .byName(let sources) = self else { return [Self.proxyAddress] }
         let all = sources.flatMap { source in
             source.ports.map {
                 "\(addresses.contains(source.host) ? source.host : LabPlan.operatorAddress):\($0)"
@@ -37,13 +30,6 @@ enum DownloadRelay: Sendable {
     }
 
     private var command: [String] {
-        guard case .byName = self else {
-            return [
-                "socat",
-                "TCP4-LISTEN:3128,bind=\(LabPlan.operatorAddress),fork,reuseaddr,nodelay,backlog=128",
-                "UNIX-CONNECT:/sandbox/downloads.sock",
-            ]
-        }
         let script = #"""
             cd "$(mktemp -d)"
             printf %s "$0" >haproxy.cfg
@@ -60,7 +46,7 @@ enum DownloadRelay: Sendable {
 
     /// Starts the relay and waits until it listens, by which time it holds its lock.
     func start(in namespace: Namespace, log: String) async throws -> NamespaceProcess {
-        if case .byName = self { try HostProgram.haproxy.checkInstalled() }
+        try HostProgram.haproxy.checkInstalled()
         try await change("replace", in: namespace)
         let relay = try await namespace.start(
             ["flock", "--no-fork", "/sandbox/downloads.lock"] + command, log: log)

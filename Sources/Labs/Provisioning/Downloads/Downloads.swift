@@ -62,16 +62,13 @@ package struct Downloads {
             let names = Array(resolver?.unknownNames.dropFirst(earlier) ?? [])
             return self.log(of: proxy, unknownNames: await ownNames.removed(from: names))
         }
-        let settings = proxy == nil || sandbox.plan.hasResolver ? nil : ProxySettings(plan: sandbox.plan)
 
         let reporter = RefusalReporter(to: progress, log: log)
         let reporting = Task { await reporter.follow() }
         var failure: (any Error)?
         do {
-            var own = testbed.with(PublicAuthorities(sandbox: sandbox.folder).add)
-            own = try await settings?.apply(to: own) ?? own
             if proxy != nil { try await DebianSources.follow(configuration, in: testbed, update: true) }
-            try await provision(own)
+            try await provision(testbed.with(PublicAuthorities(sandbox: sandbox.folder).add))
         } catch { failure = error }
         let earlyEnd = proxy?.lastWords
         await network.stopProxy()
@@ -86,7 +83,7 @@ package struct Downloads {
         }
         if proxy != nil {
             do {
-                try await withdraw(settings, from: testbed, progress: progress)
+                try await withdraw(from: testbed)
             } catch {
                 // Withdraw even after a failure, since the machines may be kept. The first failure is the one to report.
                 if failure == nil { throw error }
@@ -113,12 +110,9 @@ package struct Downloads {
     }
 
     /// Limits the machines' downloads to what is allowed during drills.
-    private func withdraw(_ settings: ProxySettings?, from testbed: Testbed, progress: BringUp) async throws {
+    private func withdraw(from testbed: Testbed) async throws {
         try await testbed.sandbox.network.allow(duringDrills)
         try await DebianSources.follow(duringDrills, in: testbed, update: false)
-        for file in try await settings?.remove(from: testbed) ?? [] {
-            progress.note("  \(file) still refers to the download proxy, which is no longer available")
-        }
     }
 
     /// What a sandbox's resolver, and the proxy that runs now, have refused; the newest come last.

@@ -16,7 +16,7 @@ package actor SandboxNetwork: SiteService {
 
     init(at site: Site) { self.site = site }
 
-    /// Has the resolver, if the lab has one, answer for these download hosts too.
+    /// Has the resolver answer for these download hosts too.
     func resolve(_ downloads: [String]) async throws {
         names.downloads = downloads
         try await updateResolver()
@@ -29,7 +29,6 @@ package actor SandboxNetwork: SiteService {
     }
 
     private func updateResolver() async throws {
-        guard site.plan.hasResolver else { return }
         var plan = site.plan
         for host in names.ingress where !names.downloads.contains(host) && plan.hosts[host] == nil {
             plan.wildcards[host] = plan.wildcards[host] ?? plan.machines[0].address
@@ -64,7 +63,7 @@ package actor SandboxNetwork: SiteService {
         try SharedPath("\(site.shared)/downloads.sock").remove()
         try await PublicAuthorities(sandbox: site.folder).collect()
         proxy = try await DownloadProxy(
-            configuration: rules.text, relay: site.plan.hasResolver ? .byName(rules.sources) : .proxyPort,
+            configuration: rules.text, relay: DownloadRelay(sources: rules.sources),
             for: site.namespace, shared: site.shared, folder: folder, launcher: Self.launcher)
         return proxy
     }

@@ -37,8 +37,6 @@ package struct GitOps: Sendable {
         case start
         /// `apply`: new faults of routes and Services count too.
         case change
-        /// `apply` under an older schema, where those new faults are only noted.
-        case lenientChange = "lenient-change"
         /// `watch`: a CronJob that could not start counts too, and the user can accept a fault.
         case save
     }
@@ -77,8 +75,6 @@ package struct GitOps: Sendable {
     }
 
     package var settings: GitOpsSettings
-    /// The purpose of the rollout that `apply` follows.
-    package let change: Purpose
     private let archiveFolder: String
 
     /// - Parameter original: If the files are a copy, their original folder, which has the images that git ignores.
@@ -87,7 +83,6 @@ package struct GitOps: Sendable {
     {
         let folder = URL(filePath: manifest.folder).standardizedFileURL.path
         settings = try GitOpsSettings(node, of: manifest, in: folder, files: files, original: original)
-        change = manifest.version.judgesChangesBySurvey ? .change : .lenientChange
         archiveFolder =
             "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
         guard (try? FileManager.default.destinationOfSymbolicLink(atPath: archiveFolder)) == nil else {
@@ -207,7 +202,7 @@ package struct GitOps: Sendable {
         let lock = "\(scratch)/\(ToolLock.fileName)"
         try FileManager.default.copyItem(
             atPath: "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/\(ToolLock.fileName)", toPath: lock)
-        let bare = try YAMLNode(parsing: "{schema: 3, base: \(BuiltInBase.oneNode), gitops: {}}", file: "")
+        let bare = try YAMLNode(parsing: "{schema: 4, base: \(BuiltInBase.oneNode), gitops: {}}", file: "")
         let store = try ToolStore(cache: .standard(), manifest: ProfileManifest(bare, folder: scratch))
         let folder = try await store.fetch(progress: progress).operator
         return (folder, try String(contentsOfFile: lock, encoding: .utf8))

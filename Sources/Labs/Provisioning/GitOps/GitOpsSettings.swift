@@ -52,10 +52,8 @@ package struct GitOpsSettings: Sendable, Encodable {
     let postgresHosts: [String]?
     /// The sandbox's addresses, by those in production that they replace.
     let addresses: [String: String]
-    let followsSecrets: Bool
     let standIns: StandIns
     let usesVault: Bool
-    let unsealsItself: Bool
     /// The images that were built or given, without the archives beside the manifest.
     package var images: [OwnImage] = []
 
@@ -105,14 +103,12 @@ package struct GitOpsSettings: Sendable, Encodable {
         addresses = manifest.addressesInFiles
         nodes = manifest.machines.map(\.name)
         postgresNode = nodes[manifest.postgresMachine]
-        followsSecrets = manifest.version.followsVaultSecrets
         let file = "\(folder.dropFirst(files.folder.count + 1))/\(GitOps.standInsFile)"
         standIns = try StandIns(
             tree.paths.contains(file) && !tree.isLink(file)
                 ? YAMLNode(contentsOf: files.hostPath(of: file), name: file)
                 : YAMLNode(parsing: "", file: file))
         usesVault = vault != nil || !standIns.vault.isEmpty
-        unsealsItself = !usesVault && manifest.version.unsealsUnusedVault
     }
 
     /// The kinds in `stand-ins.yml`, such as `Certificate.cert-manager.io`.

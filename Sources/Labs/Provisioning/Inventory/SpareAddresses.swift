@@ -49,7 +49,7 @@ package enum SpareAddresses {
 extension ProfileManifest {
     /// The spare addresses of a profile whose inventory is a copy of production's.
     package var spareAddresses: [String: String] {
-        guard version.replacesSpareAddresses, production.inventory != nil else { return [:] }
+        guard production.inventory != nil else { return [:] }
         return SpareAddresses.of(
             production.networks.compactMap { try? $0.string() }, besides: machines.flatMap(\.replaces),
             machines: machines.count)

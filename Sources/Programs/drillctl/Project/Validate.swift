@@ -105,14 +105,14 @@ struct Validate: AsyncParsableCommand {
             }
             let plays = try await PlayCheck(of: described, cache: .standard())
             found += plays.problems
-            gaps += plays.unread + plays.notes
+            gaps += plays.unread + plays.notes + described.manifest.notesOnConfirms
             unread = plays.unread.count
         }
         try await attempt {
             let judgement = try await RunbookCheckInput(path: nil, profile: name, manifest: nil, map: nil)
                 .judgement()
             found += judgement.obstacles.map(\.description)
-            gaps += judgement.tolerated.map { "note: \($0)".withoutControls } + judgement.notChecked
+            gaps += judgement.notChecked
             gaps += judgement.sections.filter { !$0.drills.isEmpty && $0.isPartial }.map {
                 "\($0.file):\($0.line): this section is drillable only in part; `drillctl runbook check` says why"
             }

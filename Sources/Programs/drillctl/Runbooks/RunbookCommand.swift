@@ -65,14 +65,9 @@ struct RunbookCommand: ParsableCommand {
                     Suggestions.yaml(for: answer.sections, of: input.runbook)
                         + notChecked.map { "# \($0)\n" }.joined())
             } else {
-                let startsAnyway = judgement.obstacles.isEmpty && !judgement.tolerated.isEmpty
-                let schema =
-                    startsAnyway
-                    ? ["under this profile's `schema` the drills still start, with these findings as notes"]
-                    : []
                 show(
                     RunbookReport.text(answer.sections)
-                        + (answer.asides + schema + notChecked).map { "\($0)\n" }.joined())
+                        + (answer.asides + notChecked).map { "\($0)\n" }.joined())
             }
             if !answer.isYes { throw ExitStatus.no }
         }

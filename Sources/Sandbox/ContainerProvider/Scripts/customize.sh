@@ -9,19 +9,9 @@ rm -f /etc/ssh/ssh_host_* /etc/hostname /etc/resolv.conf /etc/update-motd.d/* /v
 echo LANG=C.UTF-8 >/etc/default/locale
 ln -sf /usr/share/zoneinfo/Etc/UTC /etc/localtime
 
-cat >/etc/ssh/sshd_config.d/machine.conf <<'END'
-HostKey /etc/ssh/ssh_host_ed25519_key
-KexAlgorithms curve25519-sha256
-PasswordAuthentication no
-KbdInteractiveAuthentication no
-PermitRootLogin no
-UsePAM no
-UseDNS no
-PrintLastLog no
-END
 cat >/etc/systemd/system/ssh-host-key.service <<'END'
 [Unit]
-Description=Make this machine's own SSH host key
+Description=Make this machine's own SSH host keys
 DefaultDependencies=no
 After=local-fs.target
 Before=sysinit.target ssh.service
@@ -30,7 +20,7 @@ ConditionFileNotEmpty=!/etc/ssh/ssh_host_ed25519_key.pub
 [Service]
 Type=oneshot
 ExecStartPre=/bin/rm -f /etc/ssh/ssh_host_ed25519_key
-ExecStart=/usr/bin/ssh-keygen -q -t ed25519 -N "" -f /etc/ssh/ssh_host_ed25519_key
+ExecStart=/usr/bin/ssh-keygen -A
 
 [Install]
 WantedBy=sysinit.target
@@ -54,10 +44,10 @@ for timer in apt-daily apt-daily-upgrade dpkg-db-backup e2scrub_all fstrim man-d
     mkdir -p "/usr/lib/systemd/system/$timer.timer.d"
     printf '%s\n' '[Timer]' OnCalendar= OnActiveSec=10y Persistent=no >"/usr/lib/systemd/system/$timer.timer.d/00-sandbox.conf"
 done
-# These need a console, a disk or a kernel of their own. logind needs dbus, so server.sh gives it back.
+# These need a console, a disk or a kernel of their own.
 for unit in getty.target getty@.service serial-getty@.service console-getty.service e2scrub_reap.service \
     modprobe@.service systemd-journald-audit.socket systemd-binfmt.service proc-sys-fs-binfmt_misc.automount \
-    sys-kernel-debug.mount sys-kernel-tracing.mount sys-kernel-config.mount systemd-logind.service; do
+    sys-kernel-debug.mount sys-kernel-tracing.mount sys-kernel-config.mount; do
     ln -sf /dev/null "/etc/systemd/system/$unit"
 done
 # The last one would make sshd listen on a socket to the host.

@@ -1,16 +1,12 @@
 #!/bin/bash
-# server.sh GATEWAY RESOLVER [--stock-sshd]: makes the files in ./root those of a stock server, whose packages they have
+# server.sh GATEWAY RESOLVER: makes the files in ./root those of a stock server, whose packages they have
 # already. `machine.py with-root` runs it.
 set -euo pipefail
 
 echo "nameserver $2" >root/etc/resolv.conf
 
-if [ "${3-}" = --stock-sshd ]; then
-    rm root/etc/ssh/sshd_config.d/machine.conf
-    sed -i 's|^ExecStart=.*|ExecStart=/usr/bin/ssh-keygen -A|' root/etc/systemd/system/ssh-host-key.service
-    # PAM refuses logins while /run/nologin exists, so a login right after a boot would fail at random.
-    ln -s /dev/null root/etc/tmpfiles.d/systemd-nologin.conf
-fi
+# PAM refuses logins while /run/nologin exists, so a login right after a boot would fail at random.
+ln -s /dev/null root/etc/tmpfiles.d/systemd-nologin.conf
 
 # A kubelet in a user namespace needs this gate, and k3s sets it only for --rootless. The file is written at each start,
 # because k3s's uninstall script removes its folder. `k3s-.service.d` applies to k3s-agent.service and the like.
@@ -24,8 +20,6 @@ END
 done
 
 cd root/etc/systemd/system
-# shutdown(8), and so Ansible's `reboot`, asks logind.
-rm systemd-logind.service
 
 cat >default-gateway.service <<END
 [Unit]

@@ -1,4 +1,4 @@
-/// What every blank machine of a lab has: Debian with systemd, sshd, sudo and Python, and what is named here.
+/// What every blank machine of a lab has: Debian with systemd, sshd, sudo, Python and ``stockPackages``, and what is named here.
 package struct DebianImage: Sendable, Hashable {
     /// Debian's release, such as `bookworm`.
     package var suite: String
@@ -10,13 +10,8 @@ package struct DebianImage: Sendable, Hashable {
     ///
     /// The cache key has only the path, not the contents, so changed programs need another folder.
     package var programs: String?
-    /// Whether the image also has ``stockPackages``, a default route, and its own index for apt in place of Debian's.
-    package var isStockServer = false
     /// The packages that the image's own apt index offers; they are not installed yet.
     package var offers: [String] = []
-
-    /// Whether apt reads ``offersFolder`` in place of Debian's mirror.
-    package var hasOwnIndex: Bool { isStockServer || !offers.isEmpty }
 
     /// Where a machine has the offered packages and their index.
     package static let offersFolder = "/var/local/offers"
@@ -26,7 +21,7 @@ package struct DebianImage: Sendable, Hashable {
         "locales",
         "logrotate", "lsb-release", "netbase", "python3-apt", "rsync", "tzdata", "unzip", "wget", "xz-utils",
     ]
-    /// The file to which Debian's apt sources are moved, so that apt ignores them, if the image has its own index.
+    /// The file to which Debian's apt sources are moved, so that apt ignores them and reads ``offersFolder``.
     package static let mirrorList = "/etc/apt/debian.list.off"
 
     /// Describes an image; see the properties.

@@ -18,24 +18,14 @@ package struct LabPlan: Sendable {
     package var diskMB: Int
     /// Further names with their addresses: machines' aliases, and addresses that move from one machine to another.
     package var names: [String: String] = [:]
-    /// Names such as `*.apps.lab`, with their addresses; only a resolver knows them.
+    /// Names such as `*.apps.lab`, with their addresses; only the resolver knows them.
     package var wildcards: [String: String] = [:]
-    /// Whether the sandbox has a resolver at ``operatorAddress``, which machines and the operator's side ask.
-    package var hasResolver = false
     /// Production's networks, such as `203.0.113.0/24`; if nil, those of `plays/prod-networks.txt` in the folder.
     package var production: [String]?
     /// The folder with the tools for the machines' image, if they are for another processor than the operator's.
     package var guestTools: String?
     /// Whether the plays need machines with a kernel of their own, and so cannot run on containers first.
     package var playsNeedVMs = false
-    /// Whether the machines have a default route, and report their planned memory and processors even as containers.
-    package var hasStockServers = false
-    /// Whether sshd on its stock servers has Debian's own settings.
-    package var hasStockSSHServer = false
-    /// Whether ``diskMB`` also limits containers.
-    package var isBounded = false
-    /// Whether containers get cgroup controllers and a memory limit, if the host allows that.
-    package var limitsContainers = false
     /// A folder that all machines share, and that does not depend on any one of them; only containers can have one.
     package var sharedFolder: String?
     /// The ports of machines that the harness reaches through a Unix socket.
@@ -60,7 +50,7 @@ package struct LabPlan: Sendable {
     /// The address of the operator's side, where the sandbox's own services listen too.
     package static let operatorAddress = "\(subnet).254"
 
-    /// Where the default route of a stock server leads: nothing has this address.
+    /// Where the default route of a machine leads: nothing has this address.
     package static let gateway = "\(subnet).253"
 
     /// The memory that is kept for the host itself and the harness, and never given to sandboxes, in mebibytes.

@@ -12,7 +12,6 @@ package struct NoMachines: Provider {
     package static func lab(like plan: LabPlan) -> any LabProfile {
         var lab = ProfileWithoutMachines(plan: plan)
         lab.plan.machines = []
-        lab.plan.hasResolver = false
         return lab
     }
 

@@ -85,10 +85,8 @@ extension ControlGroup {
 
 extension Provider {
     /// Whether its machines have ``ResourceLimits`` on this host.
-    ///
-    /// - Parameter limitsContainers: Whether the lab asks for them on containers too.
-    package func enforcesLimits(limitsContainers: Bool) -> Bool {
-        capabilities.contains(.ownKernel) || limitsContainers && ResourceLimits.obstacle == nil
+    package var enforcesLimits: Bool {
+        capabilities.contains(.ownKernel) || ResourceLimits.obstacle == nil
     }
 }
 

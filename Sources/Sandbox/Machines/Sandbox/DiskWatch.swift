@@ -9,12 +9,12 @@ package final class DiskWatch: Sendable {
     static let reserveMB = 1024
 
     private let machines: [any Machine]
-    private let boundMB: Int?
+    private let boundMB: Int
     private let freeMB: @Sendable () -> Int?
     private let firstReason = Mutex<String?>(nil)
 
     /// Describes a watch; `boundMB` is what each machine without a disk of its own may write.
-    init(of machines: [any Machine], boundMB: Int?, freeMB: @escaping @Sendable () -> Int?) {
+    init(of machines: [any Machine], boundMB: Int, freeMB: @escaping @Sendable () -> Int?) {
         self.machines = machines
         self.boundMB = boundMB
         self.freeMB = freeMB
@@ -52,7 +52,7 @@ package final class DiskWatch: Sendable {
 
     private func keepBound(from first: Int) async {
         let measurable = machines.compactMap { $0 as? any SharedKernelMachine }
-        guard let boundMB, !measurable.isEmpty else { return }
+        guard !measurable.isEmpty else { return }
         var last = first
         var taken = 0
         while let free = await nextReading() {

@@ -10,8 +10,8 @@ extension Sandbox {
         let checks = try await askEveryMachine {
             try await ($0 as? any SharedKernelMachine)?.isolationChecks() ?? []
         }
-        let ofRoutes = plan.hasStockServers ? [try await proveDefaultRoutes()] : []
-        return checks.sorted { $0.key < $1.key }.flatMap(\.value) + ofRoutes
+        let ofRoutes = try await proveDefaultRoutes()
+        return checks.sorted { $0.key < $1.key }.flatMap(\.value) + [ofRoutes]
     }
 
     /// Checks that no gateway could forward a packet, since a machine's root user can choose any gateway: the sandbox must

@@ -46,7 +46,7 @@ package final class Sandbox: Sendable {
         self.request = request
         self.machines = Dictionary(uniqueKeysWithValues: machines.map { ($0.name, $0) })
         self.claim = claim
-        let watch = DiskWatch(of: machines, boundMB: site.plan.isBounded ? site.plan.diskMB : nil) {
+        let watch = DiskWatch(of: machines, boundMB: site.plan.diskMB) {
             Disk.freeMB(at: site.folder)
         }
         diskWatch = watch

@@ -11,7 +11,6 @@ extension Site {
         var plan = LabPlan(
             profile: spec.name, folder: "", architecture: .host, machines: [spec], diskMB: 64, forwards: [])
         plan.production = []
-        plan.hasStockServers = true
         return try await with(plan, of: runtime, for: "drillctl doctor", in: runs) {
             try await body($0, spec)
         }
@@ -24,7 +23,6 @@ extension Site {
         var plan = LabPlan(
             profile: "images", folder: "", architecture: .host, machines: [], diskMB: 0, forwards: [])
         plan.production = production
-        plan.hasResolver = true
         return try await with(plan, of: EmptyRuntime(ids: .current()), for: purpose, in: .open(), body)
     }
 

@@ -61,7 +61,7 @@ package struct Site: Sendable {
             statusFolder: folder,
             prod: try plan.production.map { try ProdAddresses(networks: $0) }
                 ?? ProdAddresses(profile: plan.folder))
-        layout.asksResolver = plan.hasResolver
+        layout.asksResolver = true
         try request.runtime.prepare(&layout, for: plan, from: request.source)
         let namespace = try await Stages.measure(.namespace) { try await Namespace.open(layout) }
         var site = Site(namespace: namespace, folder: folder, plan: plan, frozen: request.freezeInto)

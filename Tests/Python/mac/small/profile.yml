@@ -1,5 +1,5 @@
 # The smallest lab whose drills have suites in Drills/.
-schema: 2
+schema: 4
 production: {networks: [192.0.2.10]}
 machines: {box: {memory: 512MiB}}
 provision: {run: touch /srv/open, on: box}

@@ -33,7 +33,7 @@ final class TinyLab: LabProfile {
         \(MixedFile.script(making: mixedFile))
         """
 
-    init(folder: String, hasStockServers: Bool = false) {
+    init(folder: String) {
         var plan = LabPlan(
             profile: "tiny", folder: folder, architecture: .host,
             machines: ["one", "two"].enumerated().map { number, name in
@@ -46,7 +46,6 @@ final class TinyLab: LabProfile {
             }, diskMB: 2048, forwards: [])
         plan.names = ["two.home": "10.77.0.2"]
         plan.production = []
-        plan.hasStockServers = hasStockServers
         self.plan = plan
     }
 
@@ -90,10 +89,9 @@ final class TinyLab: LabProfile {
     /// Two blank stock servers, of the image that the tutorial has too.
     static func stockServers() async throws -> Sandbox {
         let usual = try builder().builder
-        var image = DebianImage(suite: "bookworm", packages: [], user: "deploy")
-        image.isStockServer = true
+        let image = DebianImage(suite: "bookworm", packages: [], user: "deploy")
         return try await CheckpointBuilder(
-            profile: TinyLab(folder: usual.tools, hasStockServers: true), provider: usual.provider,
+            profile: TinyLab(folder: usual.tools), provider: usual.provider,
             image: image,
             cache: usual.cache, runs: .open(), tools: usual.tools, progress: usual.progress
         ).bootBlank(purpose: "a test")

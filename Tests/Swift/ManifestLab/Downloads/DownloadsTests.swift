@@ -9,11 +9,10 @@ import Testing
 @testable import Provisioning
 
 struct DownloadsTests {
-    private func manifest(downloads: String, schema: Int = 1) throws -> ProfileManifest {
+    private func manifest(downloads: String) throws -> ProfileManifest {
         try ProfileFixture().load(
-            replacing: "1\nproduction: {networks: [203.0.113.0/24]}",
-            with:
-                "\(schema)\nproduction: {networks: [203.0.113.0/24], names: \"*.prod.test\"}\ndownloads: \(downloads)"
+            replacing: "production: {networks: [203.0.113.0/24]}",
+            with: "production: {networks: [203.0.113.0/24], names: \"*.prod.test\"}\ndownloads: \(downloads)"
         ).manifest
     }
 
@@ -32,6 +31,11 @@ struct DownloadsTests {
         ("{mirrors: \"apt.prod.test:3142\"}", "`apt.prod.test` is production's"),
         ("{mirrors: 203.0.113.9}", "`203.0.113.9` is production's"),
         ("{mirrors: \"192.168.1.201:3142\"}", "`192.168.1.201` is production's"),
+        ("{hosts: dockerhub}", "did you mean `docker-hub`?"),
+        ("{hosts: nas}", "list a server of your own under `mirrors`"),
+        ("{duringDrills: git.prod.test}", "`git.prod.test` is production's"),
+        ("{duringDrills: \"nas.lan:3142\"}", "expected a name such as"),
+        ("{duringDrills: host.internal}", "belongs under `mirrors`"),
     ])
     func aMistakeIsNamedByItsLine(_ downloads: String, _ words: String) throws {
         let error = try #require(throws: (any Error).self) {
@@ -40,24 +44,10 @@ struct DownloadsTests {
         #expect("\(error)".hasPrefix("profile.yml:3: ") && "\(error)".contains(words), "\(error)")
     }
 
-    @Test(arguments: [
-        (1, "{duringDrills: a.test}", "which needs `schema: 2`"),
-        (2, "{hosts: dockerhub}", "did you mean `docker-hub`?"),
-        (2, "{duringDrills: git.prod.test}", "`git.prod.test` is production's"),
-        (2, "{duringDrills: \"nas.lan:3142\"}", "expected a name such as"),
-        (2, "{duringDrills: host.internal}", "belongs under `mirrors`"),
-    ])
-    func aMistakeInSetsAndDrillsIsNamedByItsLine(_ schema: Int, _ downloads: String, _ words: String) throws {
-        let error = try #require(throws: (any Error).self) {
-            try manifest(downloads: downloads, schema: schema)
-        }
-        #expect("\(error)".hasPrefix("profile.yml:3: ") && "\(error)".contains(words), "\(error)")
-    }
-
     @Test func drillsReachTheirOwnHostsAndNeverAMirror() throws {
         let downloads = try Downloads(
             of: manifest(
-                downloads: "{hosts: [a.test, apt], mirrors: nas.lan, duringDrills: [quay, apt]}", schema: 2))
+                downloads: "{hosts: [a.test, apt], mirrors: nas.lan, duringDrills: [quay, apt]}"))
         let rules = try #require(downloads.duringDrills)
         #expect(
             rules.sources.map(\.host) == ["quay.io", "*.quay.io"] + HostSet.apt.hosts
@@ -66,8 +56,7 @@ struct DownloadsTests {
             Set(try #require(downloads.configuration).sources.map(\.host)).isSuperset(of: [
                 "a.test", "nas.lan", "quay.io",
             ]))
-        #expect(try Downloads(of: manifest(downloads: "{hosts: quay}", schema: 2)).duringDrills == nil)
-        #expect(try manifest(downloads: "{hosts: quay}").downloads?.hosts.map(\.host) == ["quay"])
+        #expect(try Downloads(of: manifest(downloads: "{hosts: quay}")).duringDrills == nil)
     }
 
     @Test func aptsServersAreReadFromBothFormatsAndFromListsOfMirrors() throws {
@@ -100,7 +89,7 @@ struct DownloadsTests {
             return try JSONDecoder().decode(Pod.self, from: Data(json.utf8))
         }
         let check = PullingPods(
-            of: try manifest(downloads: "{hosts: [k3s, quay], duringDrills: ghcr}", schema: 2))
+            of: try manifest(downloads: "{hosts: [k3s, quay], duringDrills: ghcr}"))
         #expect(
             check.warnings(for: pods).map { $0.split(separator: "cannot reach: ")[1] } == [
                 "n/argocd; next: set `IfNotPresent`, or add under `downloads`: duringDrills: [quay]",
@@ -146,12 +135,6 @@ struct DownloadsTests {
             log.record.entries.map { "\($0.host) \($0.outcome) \($0.requests) \($0.bytes)" } == [
                 "a.test fetched 2 30", "a.test failed 1 5", "b.test refused 1 0",
             ])
-    }
-
-    @Test func theLabItselfIsReachedWithoutTheProxy() throws {
-        let environment = ProxySettings(plan: try ProfileFixture().load().plan).environment
-        let direct = Set(try #require(environment["NO_PROXY"]).split(separator: ","))
-        #expect(direct.isSuperset(of: ["localhost", "web", "web.home", "10.77.0.2"]))
     }
 
     @Test func aHostWithoutSquidIsToldHowToGetIt() throws {

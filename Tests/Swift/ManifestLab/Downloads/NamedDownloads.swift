@@ -11,11 +11,11 @@ import Testing
 @testable import ManifestLab
 @testable import Provisioning
 
-/// Names and downloads under `schema: 2`, on a real machine and in a network behind it, as a pod has one.
+/// Names and downloads, on a real machine and in a network behind it, as a pod has one.
 @Suite(.enabled(if: HostFiles.isExecutable("/usr/sbin/haproxy"), "needs HAProxy: Scripts/setup.sh --tests"))
 struct NamedDownloads {
     private static let manifest = """
-        schema: 2
+        schema: 4
         \(OutsideWorld.manifest)
           duringDrills: [get.example.test]
         image: {user: deploy}
@@ -164,7 +164,7 @@ struct NamedDownloads {
 
             try SharedPath("\(sandbox.shared)/downloads.sock").remove()
             let open = try await DownloadProxy(
-                configuration: rules.text(omitting: "deny"), relay: .byName(rules.sources),
+                configuration: rules.text(omitting: "deny"), relay: DownloadRelay(sources: rules.sources),
                 for: sandbox.namespace,
                 shared: sandbox.shared, folder: "\(sandbox.folder)/open", launcher: lab.world.onHost)
             // squid serves its own pages itself.

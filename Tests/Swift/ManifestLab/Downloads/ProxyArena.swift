@@ -8,11 +8,13 @@ import Testing
 @testable import ManifestLab
 @testable import Provisioning
 
-/// The download proxy on a stand-in for the host, and a sandbox that reaches it by the proxy's port.
+/// The download proxy on a stand-in for the host, and a sandbox that speaks to squid's socket without the relay's help.
 struct ProxyArena {
     let proxy: DownloadProxy
     let sandbox: Namespace
     let world: OutsideWorld
+
+    private static let address = "10.77.0.254:3128"
 
     /// Calls `body` with a new arena.
     ///
@@ -36,15 +38,26 @@ struct ProxyArena {
                     statusFolder: "\(folder)/status"
                 ))
             let proxy = try await DownloadProxy(
-                configuration: configuration, relay: .proxyPort, for: sandbox, shared: shared,
+                configuration: configuration, relay: DownloadRelay(sources: []), for: sandbox, shared: shared,
                 folder: "\(folder)/proxy", launcher: world.onHost)
             var failure: (any Error)?
-            do { try await body(ProxyArena(proxy: proxy, sandbox: sandbox, world: world)) } catch {
-                failure = error
-            }
+            do {
+                try await forwardPort(in: sandbox)
+                try await body(ProxyArena(proxy: proxy, sandbox: sandbox, world: world))
+            } catch { failure = error }
             await proxy.stop()
             await sandbox.close()
             if let failure { throw failure }
+        }
+    }
+
+    private static func forwardPort(in sandbox: Namespace) async throws {
+        let socat = [
+            "socat", "TCP4-LISTEN:3128,bind=10.77.0.254,fork", "UNIX-CONNECT:/sandbox/downloads.sock",
+        ]
+        _ = try await sandbox.start(socat, log: "/dev/null")
+        try await eventually("socat listens", within: .seconds(60)) {
+            try await sandbox.run(["ss", "-Hltn"], deadline: .seconds(30)).text.contains(address) ? true : nil
         }
     }
 
@@ -54,7 +67,7 @@ struct ProxyArena {
     /// Asks for a URL from the sandbox, plainly or through a tunnel as for HTTPS; the sink answers with the request.
     @discardableResult
     func get(_ url: String, tunnelled: Bool = false) async throws -> String {
-        let curl = ["curl", "--silent", "--globoff", "--proxy", DownloadRelay.proxyAddress, url]
+        let curl = ["curl", "--silent", "--globoff", "--proxy", Self.address, url]
         return try await sandbox.run(curl + (tunnelled ? ["--proxytunnel"] : []), deadline: .seconds(60)).text
     }
 }

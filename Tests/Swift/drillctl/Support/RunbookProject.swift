@@ -9,7 +9,7 @@ struct RunbookProject {
     /// - Parameters:
     ///   - body: What is written under the section's heading, from line 3 on.
     ///   - settings: The keys of `runbook`, on one line.
-    init(schema: Int, _ body: String, settings: String = "") async throws {
+    init(schema: Int = 4, _ body: String, settings: String = "") async throws {
         program = try Program()
         try program.write([
             "drills/shop/profile.yml": """

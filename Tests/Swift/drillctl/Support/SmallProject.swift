@@ -39,7 +39,7 @@ struct SmallProject {
                 cannotShow: [hardware]
             """,
             Self.manifest: """
-            schema: 2
+            schema: 4
             root: ../..
             production: {networks: [198.51.100.0/24]}
             runbook: RECOVERY.md

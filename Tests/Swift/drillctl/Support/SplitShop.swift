@@ -17,7 +17,6 @@ struct SplitShop {
     /// Makes both repositories as `init --package` leaves them; `edit` changes the project's files.
     init(_ edit: (inout [String: String]) -> Void = { _ in }) async throws {
         shop = try ShopSite {
-            $0[ShopSite.manifest]?.replace("schema: 1", with: "schema: 2")
             $0[ShopSite.manifest]?.replace("provision:\n", with: "provision:\n  - git: {from: ../pages}\n")
             $0[".gate/rules.yml"]? += "  - {paths: ['clones/pages/**'], classes: [ansible], why: the pages}\n"
             edit(&$0)

@@ -7,7 +7,7 @@ import StrictYAML
 struct TwoProfileSite {
     let site: GateSite
 
-    static let manifest = "schema: 1\nrunbook: {path: CLUSTER_RECOVERY.md}\n"
+    static let manifest = "schema: 4\nrunbook: {path: CLUSTER_RECOVERY.md}\n"
     static let runbook = "# R\n\n## Vault is sealed\n\n- [AGENT] Look.\n\n## Power\n\n- [AGENT] Wait.\n"
     private static let classes = "vault, ansible, gitops, kubernetes, recovery"
     private static let map =

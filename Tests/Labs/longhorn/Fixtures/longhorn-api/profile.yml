@@ -1,7 +1,7 @@
 # Tests components, not a runbook. The API server, etcd, systemd, Docker and containerd are real. Longhorn is not: there are only
 # objects, replica folders and idle processes of its shape, and setup/manager.py, which makes a careless deletion cost the data as
 # Longhorn does.
-schema: 1
+schema: 4
 production: {networks: [203.0.113.0/24]}
 
 machines:

@@ -1,5 +1,5 @@
 # The lab of docs/guides/08-more-drills.md; test_backups.py has the results.
-schema: 2
+schema: 4
 root: ../..
 production: {networks: [192.0.2.1]}
 machines:

@@ -1,5 +1,5 @@
 # One machine with each kind of data that the survey reads; test_survey.py has the results.
-schema: 3
+schema: 4
 root: ../..
 production: {networks: [192.0.2.1]}
 machines:

@@ -1,5 +1,5 @@
 # A lab for the everyday faults; test_faults.py has the results.
-schema: 2
+schema: 4
 root: ../..
 production: {networks: [192.0.2.1]}
 machines:

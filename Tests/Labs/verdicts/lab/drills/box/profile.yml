@@ -1,5 +1,5 @@
 # A lab with one case for each way in which a drill could pass although nothing was shown; test_verdicts.py has the results.
-schema: 2
+schema: 4
 root: ../..
 production: {networks: [192.0.2.1], backupEvery: 24h}
 machines:

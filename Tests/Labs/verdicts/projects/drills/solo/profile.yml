@@ -1,5 +1,5 @@
 # The smallest lab, of which test_projects.py makes several projects.
-schema: 3
+schema: 4
 root: ../..
 production: {networks: [192.0.2.1]}
 machines:

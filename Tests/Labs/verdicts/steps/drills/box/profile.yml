@@ -1,5 +1,5 @@
 # A lab that is saved after its first step; test_saved_steps.py edits its files.
-schema: 3
+schema: 4
 root: ../..
 production: {networks: [192.0.2.1]}
 machines:
