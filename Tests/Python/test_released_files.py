@@ -4,18 +4,13 @@ import json
 import re
 
 import pytest
-import yaml
 
 from Tests.Support.released import NEXT_DAY, PROJECTS, RELEASED, WITH_EVIDENCE, Shop
 
 
 @pytest.mark.parametrize("name", PROJECTS)
-def test_its_manifest_runbook_and_map_open(name, tmp_path):
-    shop = Shop(name, tmp_path)
-    drills = yaml.safe_load((shop.folder / "drills/sandbox/profile.yml").read_text())["drills"]
-    listed = shop.run(f'"$DRILLCTL" list; {NEXT_DAY} "$DRILLCTL" map check')
-    assert all(case["name"] in listed for drill in drills.values() for case in drill["cases"])
-    assert "Redis is down" in shop.run('"$DRILLCTL" runbook check || [ $? = 1 ]')
+def test_its_manifest_runbook_map_and_gate_are_valid(name, tmp_path):
+    assert Shop(name, tmp_path).run(f'{NEXT_DAY} "$DRILLCTL" validate') == "sandbox: valid\n"
 
 
 @pytest.mark.parametrize("name", WITH_EVIDENCE)
@@ -29,7 +24,8 @@ def test_its_evidence_verifies_and_each_case_is_reported(name, tmp_path):
         verdict, run = json.loads(file.read_text()), file.parents[2].name
         assert str(file.parent.relative_to(shop.folder / "evidence")) in verified
         assert verdict["case"] in reports[run]
-        assert ("redis-cache.service" in reports[run]) >= ("redis-cache.service" in verdict["reason"])
+        if "redis-cache.service" in verdict["reason"]:
+            assert "redis-cache.service" in reports[run]
 
 
 @pytest.mark.parametrize("name", WITH_EVIDENCE)

@@ -49,7 +49,9 @@ class Folder:
 
     def __init__(self, place: Place, kind: str, name: str, root: str, home: str, is_peripheral: bool = False) -> None:
         self.place, self.root = place, root
-        self.item: Json = {"place": home, "kind": kind, "name": name} | ({"isPeripheral": True} if is_peripheral else {})
+        self.item: Json = {"place": home, "kind": kind, "name": name} | (
+            {"isPeripheral": True} if is_peripheral else {}
+        )
         self.within = f"{kind} {name}"
         # For a claim that is only seen while a pod mounts it, what its item and its databases are found by again.
         self.mounted: dict[str, str] = {}

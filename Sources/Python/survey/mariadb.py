@@ -298,7 +298,9 @@ def read_server(place: Place, process: Process, item: Json) -> None:
     for (user, host), statements in accounts.items():
         grantee = f"'{user}'@'{host}'"
         states, name = catalog["role"]["", grantee], grantee.replace("'", "").removesuffix("@")
-        add_account(place.add("role", name + where, states, isPeripheral=not states, **own), grantee, statements, objects)
+        add_account(
+            place.add("role", name + where, states, isPeripheral=not states, **own), grantee, statements, objects
+        )
 
 
 def read(place: Place) -> None:

@@ -204,7 +204,9 @@ class Place:
         found = []
         for engine in (engine for engine in engines if shutil.which(engine[-1])):
             if ids := self.ask(*engine, "ps", "--all", "--quiet").split():
-                found += [one | {"isPeripheral": len(engine) > 1} for one in json.loads(self.ask(*engine, "inspect", *ids))]
+                found += [
+                    one | {"isPeripheral": len(engine) > 1} for one in json.loads(self.ask(*engine, "inspect", *ids))
+                ]
         return [one | {"Name": one["Name"].lstrip("/")} for one in found if not one["Name"].startswith("/k8s_")]
 
     @functools.cached_property

@@ -155,7 +155,11 @@ def read_database(
         return
     place.databases.add(inode(status))
     about = {"engine": "sqlite", "path": path, "machine": place.name} | (about or {})
-    keys: Json = {"facts": files.ownership(status), "trace": files.trace(place, path, status), "isPeripheral": is_peripheral}
+    keys: Json = {
+        "facts": files.ownership(status),
+        "trace": files.trace(place, path, status),
+        "isPeripheral": is_peripheral,
+    }
     item = place.add("database", name, place=home, about=about, **keys)
     with place.reading(item, "table", "view", "sequence"):
         if not place.take("bytes", status.st_size):

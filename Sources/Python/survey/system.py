@@ -141,4 +141,6 @@ def read_containers(place: Place) -> None:
             about = {"image": one["Config"]["Image"], "pid": str(one["State"]["Pid"])}
             about["mounts"] = "\n".join(mount["Source"] for mount in one["Mounts"] if mount["RW"])
             about["project"] = (one["Config"].get("Labels") or {}).get("com.docker.compose.project", one["Name"])
-            place.add("container", one["Name"], ["runs", *mounts], facts=facts, about=about, isPeripheral=one["isPeripheral"])
+            place.add(
+                "container", one["Name"], ["runs", *mounts], facts=facts, about=about, isPeripheral=one["isPeripheral"]
+            )

@@ -31,7 +31,7 @@ struct NewProjectTests {
                     "--extra-vars=ansible_port=22 ansible_ssh_port=22", "site.yml",
                 ]
             ])
-        #expect(profile.manifest.version == .four)
+        #expect(try profile.manifest.document.anyMapping()["schema"]?.int() == 4)
         // A store that the fault cannot touch would report that nothing was lost.
         #expect(profile.manifest.unfinished.count == 5)
         #expect(profile.manifest.unfinished.count { $0.message.contains("key") } == 2)
