@@ -145,7 +145,7 @@ stores:
   documents: {use: http, address: "https://erp.lab.test/documents", tokenFile: /safe/passwords/erp-token}
 
 gates:
-  Parity: {}
+  Parity: {prod: gates/public-facts.yml}
   Idempotence: {}
   Plan: {from: gates/plan.yml}
   Canary:

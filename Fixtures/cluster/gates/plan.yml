@@ -20,5 +20,3 @@ protected:
   - vault_database_secret_backend_connection
 
 throwawayZone: {id: 0123456789abcdef0123456789abcdef, name: throwaway.test}
-# A change that sends mail elsewhere, or removes a name, must be declared.
-strict: true

@@ -16,6 +16,17 @@ struct Forge {
     /// The path at which the server looks for the gate's workflow.
     var workflow: String { (workflowFolders.first ?? ".\(name.lowercased())/workflows") + "/gate.yml" }
 
+    /// A warning if the gate's workflow is alone in its folder, and so hides the workflows of another folder.
+    func warningOfHiddenWorkflows(in repository: String) -> String? {
+        guard workflowFolders.count > 1,
+            (try? FileManager.default.contentsOfDirectory(atPath: "\(repository)/\(workflowFolders[0])")) == [
+                "gate.yml"
+            ]
+        else { return nil }
+        return
+            "\(workflow) switches off the workflows in \(workflowFolders[1]), because \(name) reads only one folder; move it there"
+    }
+
     /// Finds the forge of a repository; nil if it has no remote, or one on GitLab or Bitbucket.
     ///
     /// A Gitea server cannot be recognized by its URL, so every unknown server counts as Gitea.

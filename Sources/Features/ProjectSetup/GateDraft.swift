@@ -1,3 +1,4 @@
+import Basics
 import Foundation
 import Runbooks
 import StrictYAML
@@ -97,19 +98,48 @@ enum GateDraft {
         "  - paths: *lab\n    content: '\(sign.pattern)'\n\(more)    classes: [\(sign.changeClass)]\n    why: \(sign.why)\n"
     }
 
-    static func policy(for profile: String) -> String {
-        let checks = ChangeClass.allCases.filter(\.canBeApplied).map { "    \($0): [Apply]\n" }
+    /// The manifest's key `gates`.
+    ///
+    /// `Parity` and `Plan` are comments, since they cannot pass without files that only the user can supply.
+    static func fidelityGates(for paths: [String], in folder: String, hasPlays: Bool) -> String {
+        var lines = [
+            "# Checks that the lab is like production. List them in .gate/policy.yml to require them."
+        ]
+        lines +=
+            hasPlays
+            ? ["gates:", "  Idempotence: {}  # The plays change nothing when they run again."] : ["# gates:"]
+        let gates = "\(folder)/gates"
+        var open = [
+            "Parity: {prod: \(gates)/prod-facts.yml}  # Write there what production runs, as `component: version`."
+        ]
+        let roots = paths.filter { $0.hasSuffix(".tf") || $0.hasSuffix(".tofu") }
+            .filter { !"/\($0)".contains("/modules/") }.map { $0.parent.isEmpty ? "." : $0.parent }
+        if !roots.isEmpty {
+            open += [
+                "Plan:  # Give each root a state without secrets, and add opentofu and its providers to `tools`.",
+                "  roots:",
+            ]
+            open += Set(roots).sorted().map { root in
+                let state = "\(gates)/\(root == "." ? "plan" : root.replacing("/", with: "-")).tfstate"
+                return
+                    "    - {path: \(YAMLText.quoted(root)), plannedOnly: true, state: \(YAMLText.quoted(state))}"
+            }
+        }
+        return (lines + open.map { hasPlays ? "  # \($0)" : "#   \($0)" }).joined(separator: "\n")
+    }
+
+    static func policy(for profile: String, hasPlays: Bool) -> String {
+        let checks = ChangeClass.allCases.filter(\.canBeApplied).map { changeClass in
+            "    \(changeClass): [Apply\(hasPlays && changeClass == .ansible ? ", Idempotence" : "")]\n"
+        }
         return """
             # A verdict older than this does not count.
             maxAgeDays: 40
-            # Each case with a section must once have failed with an empty one: drillctl mutate DRILL --only empty
-            emptySectionMustFail: true
-            # If a drill restores real backups, a change of that data must also pass on them: drillctl apply --after DRILL
-            realBackupsMustPass: true
             # Stand-ins of parity.yml that you accept for a class of changes.
             grants: []
             # What must have passed beside the drills, by profile and class. `Apply` applies the change to the base's lab.
             # The gate then also requires the drills that restore the data which the change has touched.
+            # Add `Parity` and `Plan` once the manifest has them under `gates`.
             checks:
               \(profile):
             \(checks.joined())

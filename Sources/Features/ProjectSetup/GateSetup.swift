@@ -122,11 +122,19 @@ package struct GateSetup {
                 : "if your server has a private CA, put its certificate into the Actions variable GATE_CA")
     }
 
+    /// The folders of the project and of its clones, each with the prefix of its paths in messages.
+    package var repositories: [(folder: String, place: String)] {
+        ([project.path] + ((try? clones()) ?? [])).distinct.map { ($0, place(of: $0)) }
+    }
+
+    private func place(of folder: String) -> String {
+        folder == project.path ? "" : Self.path(of: folder, from: project.path) + "/"
+    }
+
     private mutating func warnOfWorkflows(in folder: String, on forge: Forge) {
-        let place = folder == project.path ? "" : Self.path(of: folder, from: project.path) + "/"
-        result.notes += ExistingWorkflows(folder: folder, forge: forge).warnings.map {
-            "warning: \(place)\($0)"
-        }
+        let place = place(of: folder)
+        let hidden = [forge.warningOfHiddenWorkflows(in: folder)].compactMap(\.self)
+        result.notes += (hidden + Workflows(in: folder).objections()).map { "warning: \(place)\($0)" }
     }
 
     /// The folders of the clones that any profile seeds.

@@ -66,7 +66,7 @@ package struct NewProject: Sendable {
         ) { HostFiles.text("\(tree.folder)/\($0)") }
         let draft = ProjectDraft(
             name: name, lab: lab, runbook: page, procedures: headings, prefaces: found?.prefaces ?? [:],
-            stepRules: found?.stepRules ?? [], images: images)
+            stepRules: found?.stepRules ?? [], images: images, paths: tree.paths)
         let hosts = lab.inventory.production.hosts
         let copy = try lab.inventory.rewritten(
             machines: hosts.map(\.machine), users: lab.users, networks: draft.networks,
@@ -102,7 +102,7 @@ package struct NewProject: Sendable {
         result.notes.append(
             "after `drillctl up`, run `drillctl init` again: it fills in probes, stores and drills")
         try removeDraft()
-        return try write(files, map: draft.map, runbook: page, adding: result)
+        return try write(files, map: draft.map, runbook: page, hasPlays: true, adding: result)
     }
 
     /// Adds probes, stores and drills to the profile; nil unless its lab is up.
@@ -256,14 +256,15 @@ package struct NewProject: Sendable {
 
     /// Writes a profile's files, and those of the project that are not there yet.
     func write(
-        _ own: [(String, String)], map: String, runbook: String, adding known: Result = Result()
+        _ own: [(String, String)], map: String, runbook: String, hasPlays: Bool = false,
+        adding known: Result = Result()
     ) throws -> Result {
         let schema = HostFiles.text("\(Installation.folder)/docs/profile.schema.json")
         let files =
             own + (schema.map { [("\(folder)/profile.schema.json", $0)] } ?? []) + [
                 ("RECOVERY_MAP.md", map),
                 (".gate/rules.yml", GateDraft.rules(for: tree.paths, runbook: runbook)),
-                (".gate/policy.yml", GateDraft.policy(for: name)),
+                (".gate/policy.yml", GateDraft.policy(for: name, hasPlays: hasPlays)),
                 ("drills/.gitignore", "/.drill-profile\n!inventory.yml\n"),
                 ("evidence/.gitignore", "*\n!.gitignore\n"),
             ]

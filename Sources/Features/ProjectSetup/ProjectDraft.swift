@@ -16,6 +16,8 @@ struct ProjectDraft {
     /// The entries of `runbook.steps`.
     var stepRules: [String] = []
     var images = ImagesDraft()
+    /// The files of the repository.
+    var paths: [String] = []
 
     var folder: String { "drills/\(name)" }
     var inventoryFile: String { "\(folder)/inventory.yml" }
@@ -98,6 +100,8 @@ struct ProjectDraft {
             runbook:
               path: \(YAMLText.quoted(runbook))
               reading: wide  # Whatever a person would type is a step, and not only fences marked `sh`.\(sequences)\(steps)
+
+            \(GateDraft.fidelityGates(for: paths, in: folder, hasPlays: true))
 
             # The lab is healthy when all of these exit with 0. They run on the operator's side, or with `on:` on a machine.
             probes:

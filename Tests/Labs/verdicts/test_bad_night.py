@@ -159,7 +159,7 @@ def test_one_run_of_the_gate_supplies_the_bad_night(new_project, tmp_path, monke
     (gate / "keys").mkdir(parents=True, exist_ok=True)
     shutil.copy(tmp_path / "recovery-drills/key.pub", gate / "keys")
     (gate / "rules.yml").write_text("rules: [{paths: ['**'], classes: [recovery], why: all is drilled}]\n")
-    (gate / "policy.yml").write_text("maxAgeDays: 40\ngrants: []\nbadNightMustPass: true\n")
+    (gate / "policy.yml").write_text("maxAgeDays: 40\nemptySectionMustFail: false\nbadNightMustPass: true\n")
     project.commit()
     project.git("branch", "base")
     project.edit("RECOVERY.md", "an old note", "the first note")

@@ -23,6 +23,8 @@ def project(new_project):
         shutil.rmtree(project.folder / "drills")
         project.drillctl("init")
         project.git("checkout", "--", ".")
+        # The lab's own manifest has no fidelity gate.
+        project.edit(".gate/policy.yml", ", Idempotence]", "]")
         project.commit()
         project.git("branch", "base")
         yield project

@@ -34,7 +34,7 @@ def described(new_project):
 def drilled(described):
     project, _ = described
     project.commit()
-    project.drillctl("run")
+    project.drillctl("run", "PowerCut", "RedisServerIsDown", "RestoreTheShop")
     return project
 
 

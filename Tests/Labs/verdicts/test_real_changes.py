@@ -131,7 +131,7 @@ def gated(empty, tmp_path_factory, monkeypatch):
     shutil.copy(home / "recovery-drills/key.pub", gate / "keys")
     (gate / "rules.yml").write_text("rules: [{paths: ['**'], classes: [gitops], why: all is applied}]\n")
     (gate / "policy.yml").write_text(
-        "{maxAgeDays: 40, realBackupsMustPass: true, checks: {sandbox: {gitops: [Apply]}}}"
+        "{maxAgeDays: 40, emptySectionMustFail: false}"
     )
     empty.commit()
     empty.git("branch", "base")

@@ -1,3 +1,4 @@
+import Evidence
 import Foundation
 import Testing
 
@@ -7,7 +8,7 @@ import Testing
 struct PlanRulesTests {
     private func review(
         _ address: String, _ actions: [String], from previous: String? = nil, protecting: [String] = [],
-        _ sides: [String: [String: Any]] = [:]
+        declaring: [String] = [], _ sides: [String: [String: Any]] = [:]
     ) throws -> PlanReview {
         let type = try #require(ResourceAddress(address)?.steps.dropLast().last?.name)
         var change: [String: Any] = sides
@@ -17,6 +18,7 @@ struct PlanRulesTests {
         let plan: [String: Any] = ["format_version": "1.2", "resource_changes": [entry]]
         var rules = PlanRules()
         rules.protected = try protecting.map { try #require(ResourcePattern($0)) }
+        rules.mayDiffer = declaring
         rules.throwawayZone = ThrowawayZone(id: "ours", name: "Throwaway.test.")
         return rules.review(try TofuPlan(json: JSONSerialization.data(withJSONObject: plan), name: "plan"))
     }
@@ -60,6 +62,51 @@ struct PlanRulesTests {
         #expect(other.passes && other.unmatched == ["vault_mount"])
     }
 
+    @Test(arguments: [
+        "postgresql_database", "postgresql_schema", "vault_mount", "vault_kv_secret_v2",
+        "google_storage_bucket",
+        "cloudflare_r2_bucket", "gitea_repository", "kubernetes_namespace_v1", "tls_private_key",
+        "random_password",
+        "unheard_of",
+    ])
+    func whatMayHoldDataGoesOnlyByItsOwnDeclaration(type: String) throws {
+        let address = #"module.app["erp"].\#(type).a[0]"#
+        for actions in [["delete"], ["delete", "create"], ["create", "delete"]] {
+            let refused = try review(address, actions, declaring: ["*", "plan: *", "plan: \(type).a"])
+            #expect(broken(refused) == [.data] && refused.usedDeclarations == [])
+            #expect(refused.declaration == "--may-differ 'plan: \(address)'")
+            let declared = try review(address, actions, declaring: ["plan: \(address)"])
+            #expect(declared.passes && declared.usedDeclarations == ["plan: \(address)"])
+        }
+        for actions in [["create"], ["update"], ["forget"], ["create", "forget"]] {
+            #expect(try review(address, actions).passes)
+        }
+        #expect(try review(address, ["no-op"], from: "\(type).old").passes)
+    }
+
+    @Test(arguments: [
+        "vault_policy", "vault_kubernetes_auth_backend_role", "postgresql_grant", "postgresql_function",
+        "aws_s3_bucket_policy", "github_repository_webhook", "kubernetes_config_map_v1", "null_resource",
+        "terraform_data", "local_file", "random_id",
+    ])
+    func whatTheCodeDescribesInFullMayGo(type: String) throws {
+        #expect(try review("\(type).a", ["delete"]).passes)
+        #expect(try review("\(type).a", ["delete", "create"]).passes)
+    }
+
+    @Test func noDeclarationEndsProtection() throws {
+        let address = "vault_mount.kv"
+        let review = try review(address, ["delete"], protecting: [address], declaring: ["plan: \(address)"])
+        #expect(broken(review) == [.protected] && review.declaration == nil)
+    }
+
+    @Test func aDeclaredDeletionReachesTheVerdictForApproval() throws {
+        var verdict = Verdict(drill: "Plan", case: "Plan")
+        try review("vault_mount.kv", ["delete"], declaring: ["plan: vault_mount.kv"]).describe(in: &verdict)
+        #expect(verdict.change?.mayDiffer == ["plan: vault_mount.kv"])
+        #expect(verdict.change?.effects.map(\.kind) == [.declared])
+    }
+
     @Test func aMoveDoesNotEndProtection() throws {
         let (old, new) = ("vault_mount.old", "module.m.vault_mount.new")
         #expect(try review(new, ["no-op"], from: old, protecting: ["vault_mount"]).passes)
@@ -71,7 +118,7 @@ struct PlanRulesTests {
     func dnsStaysInTheThrowawayZone(address: String) throws {
         let (ours, theirs) = (record("A", "www"), record("A", "www", in: "prod"))
         #expect(try review(address, ["create"], ["after": ours]).passes)
-        #expect(try review(address, ["delete"], ["before": ours]).passes)
+        #expect(try broken(review(address, ["delete"], ["before": ours])) == [])
         #expect(try review(address, ["no-op"], ["before": theirs, "after": theirs]).passes)
         #expect(try broken(review(address, ["create"], ["after": theirs])) == [.zone])
         #expect(try broken(review(address, ["delete"], ["before": theirs])) == [.zone])
@@ -131,6 +178,8 @@ struct PlanRulesTests {
     func aTunnelThatGoesIsNamed(address: String) throws {
         #expect(
             try review(address, ["delete", "create"]).findings.map(\.entry) == ["dns: tunnel \(address)"])
+        #expect(try !review(address, ["delete"]).passes)
+        #expect(try review(address, ["delete"], declaring: ["dns: tunnel \(address)"]).passes)
         #expect(try review(address, ["create"]).findings == [])
     }
 

@@ -23,7 +23,6 @@ struct ZonePlan {
 
     init() {
         rules.throwawayZone = ThrowawayZone(id: "ours", name: "ours.test")
-        rules.isStrict = true
     }
 
     /// An empty line deletes its record.

@@ -52,7 +52,6 @@ struct ZoneTests {
     private func aBrokenZoneIsRefusedWhateverIsDeclared(example: Example, provider: Int) throws {
         var plan = ZonePlan()
         plan.provider = provider
-        plan.rules.isStrict = false
         plan.rules.mayDiffer = ["dns: *"]
         let refused = try plan.review(example.edits).findings.filter { $0.result == .refused }
         #expect(refused.contains { $0.reason.contains(example.says) }, "\(refused)")
@@ -157,13 +156,6 @@ struct ZoneTests {
         let lines = try #require(Self.mailHosts[host]).enumerated().map { ("new\($0.offset)", $0.element) }
         let review = try plan.review(Dictionary(uniqueKeysWithValues: lines))
         #expect(review.passes && review.findings == [] && review.changes.count == lines.count)
-    }
-
-    @Test func withoutStrictRulesARiskWarnsAndAFaultIsRefused() throws {
-        var plan = ZonePlan()
-        plan.rules.isStrict = false
-        #expect(try plan.review(["mx": "@ MX 10 mx.exmaple.net"]).findings.map(\.result) == [.warning])
-        #expect(try !plan.review(["mx": ""]).passes)
     }
 
     @Test func anOldFaultWarnsAndMayBeRepaired() throws {

@@ -183,20 +183,49 @@ struct ChecksTests {
             ])
     }
 
-    @Test func `a policy can require real backups for a change that touches their data`() throws {
-        let policy = "realBackupsMustPass: true"
+    @Test func `real backups are required for a change that touches their data`() throws {
         let touching = Self.passed("Apply") {
             $0.change = Verdict.ChangeReport()
             $0.change?.realBackupDrills = ["RealBackup"]
         }
-        let refused = try decide(touching, policy: policy)
+        let refused = try decide(touching)
         #expect(
             try NextSteps.lines(for: refused, under: Self.configuration("{}"), digest: nil).first
                 == "commit everything, then: drillctl apply --base BASE --profile lab --after RealBackup")
-        #expect(try decide(touching, Self.passed("Apply", as: Self.onRealData), policy: policy).isAccepted)
-        #expect(try decide(Self.passed("Apply"), policy: policy).isAccepted)
-        let older = try decide(touching)
-        #expect(older.isAccepted && older.notes.contains { $0.contains(policy) })
+        #expect(try decide(touching, Self.passed("Apply", as: Self.onRealData)).isAccepted)
+        #expect(try decide(Self.passed("Apply")).isAccepted)
+        let policy = "realBackupsMustPass: false"
+        let without = try decide(touching, policy: policy)
+        #expect(without.isAccepted && without.notes.contains { $0.contains(policy) })
+    }
+
+    @Test(arguments: [Verdict.Loss.data, .writes])
+    func `a change that has lost data passes with the same files only by a declaration`(loss: Verdict.Loss)
+        throws
+    {
+        let lost = Self.passed("Apply") {
+            $0.result = .failed
+            $0.loss = loss
+        }
+        let declared = Self.passed("Apply") {
+            $0.change = Verdict.ChangeReport()
+            $0.change?.mayDiffer = ["db: table old"]
+            $0.change?.effects = [.init(.declared, "db: table old", "dropped")]
+        }
+        func remedies(_ later: ProvenVerdict) throws -> [Obstacle.Remedy] {
+            try decide(lost, later).drills.flatMap(\.cases).flatMap(\.obstacles).map(\.remedy)
+        }
+        #expect(try remedies(Self.passed("Apply")) == [loss == .data ? .drill : .correction])
+        #expect(try remedies(declared) == [loss == .data ? .approval : .correction])
+    }
+
+    @Test(arguments: [true, false])
+    func `a Parity counts only with the facts of production`(hasFacts: Bool) throws {
+        let configuration = try Self.configuration("{lab: {vault: [Parity]}}")
+        let parity = Self.passed("Parity") { $0.hasProductionFacts = hasFacts }
+        let obstacles = try decide(Self.play, by: configuration, checks: [parity]).drills.flatMap(\.cases)
+            .flatMap(\.obstacles)
+        #expect(obstacles.map(\.remedy) == (hasFacts ? [] : [.productionFacts]))
     }
 
     @Test func `only old evidence is known by its name`() {

@@ -50,6 +50,13 @@ struct ReplayTests {
         return record
     }
 
+    @Test(arguments: [
+        ("older-dump", Verdict.Loss.writes), ("apply-cascade", .data), ("right-database", nil),
+    ])
+    func `a verdict tells the gate whether data was lost`(name: String, loss: Verdict.Loss?) async throws {
+        #expect(try await replay(name).loss == loss)
+    }
+
     /// The same run with the mask that today's code learns from its surveys, if it has them.
     private static func learning(_ recorded: QuietRun) -> QuietRun {
         guard let surveys = recorded.surveys else { return recorded }

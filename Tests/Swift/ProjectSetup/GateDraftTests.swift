@@ -41,6 +41,22 @@ struct GateDraftTests {
         #expect(decision.drills.flatMap(\.cases).flatMap(\.obstacles).map(\.remedy) == [.drill, .control])
     }
 
+    @Test func aPlayMustBeIdempotentAndARootGetsADraftOfPlan() async throws {
+        let repository = try UsersRepository()
+        for root in ["dns", "dns/modules/mail"] { try repository.write("", to: "\(root)/main.tf") }
+        try await repository.initialize()
+        try repository.commit()
+        let manifest = try repository.text("drills/sandbox/profile.yml")
+        #expect(manifest.contains("\ngates:\n  Idempotence: {}") && manifest.contains("  # Parity: {prod: "))
+        #expect(manifest.matches(of: /- \{path: (\S+), plannedOnly/).map(\.1) == ["dns"])
+        try repository.write("# edited\n", to: "dns/main.tf")
+        try repository.commit()
+        #expect(
+            try decision(in: repository).drills.filter { $0.section == nil }.map(\.drill) == [
+                "Apply", "Idempotence",
+            ])
+    }
+
     private func decision(in repository: UsersRepository) throws -> Decision {
         let request = Promotion.Request(
             repository: repository.path, base: "HEAD~", evidence: "\(repository.path)/evidence",

@@ -69,7 +69,7 @@ import Testing
 
     @Test func `an applied change counts only from the clone's base`() async throws {
         let lab = try await SplitShop {
-            $0[".gate/policy.yml"]?.replace("checks: {}", with: "checks: {sandbox: {ansible: [Apply]}}")
+            $0[".gate/policy.yml"] = ShopSite.policy(apply: true)
         }
         try await lab.edit()
         try await lab.edit()
@@ -89,7 +89,7 @@ import Testing
 
     @Test func `an applied change counts after its base was squashed`() async throws {
         let lab = try await SplitShop {
-            $0[".gate/policy.yml"]?.replace("checks: {}", with: "checks: {sandbox: {ansible: [Apply]}}")
+            $0[".gate/policy.yml"] = ShopSite.policy(apply: true)
         }
         try await lab.edit("first.html")
         let base = try RunRecord(run: lab.shop.store.runFolder(lab.shop.drill())).digests

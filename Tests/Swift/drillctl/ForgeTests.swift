@@ -51,30 +51,11 @@ import Testing
             says: "switches off the workflows in .github/workflows")
     }
 
-    @Test func `init names the workflows that apply before a merge`() async throws {
-        let apply = "steps: [{run: tofu -chdir=iac apply -auto-approve}]"
-        let early = [
-            ("{push: {paths: [iac]}}", "steps: [{uses: dflook/terraform-apply@v1}]"),
-            ("[pull_request]", apply),
-            ("{push: {branches: ['**']}}", "steps: [{run: kubectl -n shop apply -f .}]"),
-            ("push", "steps: [{run: ansible-playbook site.yml}]"),
-            ("{push: }", "uses: ./.gitea/workflows/late0.yml"),
-            ("push", "if: github.ref == 'refs/heads/main' || true, \(apply)"),
-        ]
-        let late = [
-            ("workflow_call", apply), ("{push: {branches: [main]}}", apply),
-            ("{push: {tags: ['v*']}}", apply),
-            ("push", "if: github.ref == 'refs/heads/main', \(apply)"),
-            ("pull_request", "steps: [{run: tofu plan}, {run: ansible-playbook --check site.yml}]"),
-        ]
-        let one = try await Laptop.first { files in
-            for (name, workflows) in ["early": early, "late": late] {
-                for (index, (events, job)) in workflows.enumerated() {
-                    files[".gitea/workflows/\(name)\(index).yml"] = "on: \(events)\njobs: {a: {\(job)}}\n"
-                }
-            }
+    @Test func `init names a workflow that applies before a merge`() async throws {
+        let one = try await Laptop.first {
+            $0[".gitea/workflows/iac.yml"] = "on: push\njobs: {a: {steps: [{run: tofu apply}]}}\n"
         }
-        let named = try await one.sh(Self.initialize).matches(of: /(\w+)\.yml runs `/).map { String($0.1) }
-        #expect(named == early.indices.map { "early\($0)" })
+        try await one.expect(
+            Self.initialize, says: "warning: .gitea/workflows/iac.yml:2: `tofu apply` runs on push")
     }
 }

@@ -10,7 +10,7 @@ import Testing
     /// A shop with a changed play, whose drill has passed.
     private static func shop(_ edit: (inout [String: String]) -> Void = { _ in }) throws -> ShopSite {
         let shop = try ShopSite {
-            $0[".gate/policy.yml"]? += "emptySectionMustFail: true\n"
+            $0[".gate/policy.yml"] = ShopSite.policy(controls: true)
             $0[ShopSite.manifest]?.replace("probes:\n", with: "probes:\n  own: {run: bash drills/page.sh}\n")
             $0["drills/page.sh"] = "true\n"
             edit(&$0)

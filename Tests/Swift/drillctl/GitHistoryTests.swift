@@ -58,7 +58,7 @@ import Testing
     }
 
     @Test func `a control from another clone counts, but not from before a loss of controls`() async throws {
-        let one = try await Laptop.first { $0[".gate/policy.yml"]? += "emptySectionMustFail: true\n" }
+        let one = try await Laptop.first { $0[".gate/policy.yml"] = ShopSite.policy(controls: true) }
         try one.shop.drill(.failed, empty: true, in: one.folder)
         try await one.promote()
         let two = try await one.clone("two")
@@ -93,6 +93,7 @@ import Testing
         try await one.sh(
             """
             git tag released origin/drill-evidence; cp ../key.pub .gate/keys/new.pub
+            echo '\(ShopSite.policy(controls: true))' >.gate/policy.yml
             git add --all; git commit -m m; git push origin HEAD:main; git merge --no-edit origin/limit-memory
             """)
         // Only time and a new version may outdate its verdict.
@@ -107,7 +108,7 @@ import Testing
     @Test func `files that git converts count as git stores them`() async throws {
         let one = try await Laptop.first {
             $0[".gitattributes"] = "* text eol=crlf\n*.png -text filter=secret\n.gitignore -text\n"
-            $0[".gate/policy.yml"]? += "emptySectionMustFail: true\n"
+            $0[".gate/policy.yml"] = ShopSite.policy(controls: true)
             $0[ShopSite.manifest]?.replace("  reading: wide", with: "  files: [scripts]\n  reading: wide")
             $0[ShopSite.manifest]?.replace(
                 "probes:\n", with: "probes:\n  own: {run: python3 docs/scripts/a.py}\n")

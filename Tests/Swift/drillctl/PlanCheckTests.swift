@@ -3,6 +3,7 @@ import Testing
 
 /// `drillctl plan-check`: where its rules come from, what it prints, and how it exits.
 @Suite struct PlanCheckTests {
+    private static let declaration = ["--may-differ", "plan: vault_mount.kv"]
     private let program: Program
     private var plan: String { "\(program.ownCheckout)/plan.json" }
 
@@ -29,13 +30,14 @@ import Testing
 
     @Test(arguments: [("vault_*", false), ("vault_policy", true)])
     func takesItsRulesFromOptions(pattern: String, passes: Bool) async throws {
-        let ending = try await program.run(["plan-check", plan, "--protect", pattern, "--json"])
+        let ending = try await program.run(
+            ["plan-check", plan, "--protect", pattern, "--json"] + Self.declaration)
         let answer = try #require(JSONSerialization.jsonObject(with: Data(ending.out.utf8)) as? [String: Any])
         #expect(ending.exit == (passes ? 0 : 1))
         #expect(answer["passed"] as? Bool == passes)
     }
 
-    @Test func otherMailServersWarnOrMustBeDeclared() async throws {
+    @Test func otherMailServersMustBeDeclared() async throws {
         let record = #""zone_id": "z", "name": "@", "type": "MX", "priority": 10"#
         try program.write([
             "plan.json": """
@@ -45,7 +47,7 @@ import Testing
             """
         ])
         let command = ["plan-check", plan, "--zone-id", "z", "--zone-name", "ours.test"]
-        let strict = try await program.run(command + ["--strict"])
+        let strict = try await program.run(command)
         #expect(strict.exit == 1)
         #expect(
             strict.out == """
@@ -57,8 +59,8 @@ import Testing
                 SCRATCH/checkout/plan.json: 1 to update; 1 refused
 
                 """)
-        #expect(try await program.run(command).exit == 0)
-        #expect(try await program.run(command + ["--strict", "--may-differ", "dns: MX ours.test"]).exit == 0)
+        #expect(try await program.run(command + ["--strict"]).out == strict.out)
+        #expect(try await program.run(command + ["--may-differ", "dns: MX ours.test"]).exit == 0)
     }
 
     @Test func neverPassesWithoutAPlanOrRules() async throws {

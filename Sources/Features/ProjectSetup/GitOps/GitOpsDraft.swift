@@ -9,6 +9,8 @@ struct GitOpsDraft {
     var base = BuiltInBase.oneNode
     var runbook: String?
     var images = ImagesDraft()
+    /// The files of the repository.
+    var paths: [String] = []
 
     private static let applicationsFile = "applications.yaml"
 
@@ -66,6 +68,7 @@ struct GitOpsDraft {
             Self.mapping("gitops", gitOps),
             images.manifest,
             Self.mapping("runbook", runbook.map(Self.settings(ofRunbook:)) ?? []),
+            [GateDraft.fidelityGates(for: paths, in: folder, hasPlays: false)],
             reading.buckets.isEmpty
                 ? []
                 : ["# The sandbox has a bucket of its own under each URL."]

@@ -53,7 +53,7 @@ extension NewProject {
         let (found, skipped) = try runbooks(named: nil, among: pagesAboutRecovery)
         let draft = GitOpsDraft(
             folder: folder, reading: reading, base: base, runbook: found.first?.path,
-            images: try images(of: reading))
+            images: try images(of: reading), paths: tree.paths)
         let waivers = found.prefix(1).flatMap(\.procedures).map { MapDraft.waiver(name, $0.title) }
         var result = draft.result
         result.notes += skipped

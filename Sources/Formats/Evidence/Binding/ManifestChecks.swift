@@ -59,6 +59,11 @@ package struct ManifestChecks: Sendable {
         return SourceDigest.of(digests)
     }
 
+    /// Whether the gate `Parity` has a file of production's facts.
+    package var namesProductionFacts: Bool {
+        (try? manifest["gates"]?.anyMapping()["Parity"]?.anyMapping()["prod"]) != nil
+    }
+
     /// Whether a case says that the lab recovers without the section.
     package func healsItself(drill: String, case name: String) -> Bool {
         (try? node(drill: drill, case: name)?.anyMapping()["healsItself"]) != nil

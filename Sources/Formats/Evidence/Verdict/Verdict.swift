@@ -42,6 +42,8 @@ package struct Verdict: Codable, Sendable, Equatable {
     package var kind: Kind?
     /// The checks of a fidelity gate or an applied change, in order; in a drill, the checks after the recovery.
     package var checks: [Check]?
+    /// The file of production's facts with which `Parity` has compared the lab; absent if it has compared none.
+    package var productionFacts: String?
     /// The commit whose lab a change was applied to.
     package var base: String?
     /// The drill that has restored the lab before the change was applied; absent if none has, and before 1.7.0.

@@ -46,6 +46,8 @@ extension Verdict {
         /// The destroyed data of which the fault left some files, or of which the case's `mayDiffer` excuses some.
         package var partlyDestroyed: [String]?
 
+        /// True if data is among the ``differences``; otherwise absent.
+        package var hasLostData: Bool?
         /// How many facts of the verdict's reason repeat ``differences`` or ``notSeen``.
         package var factsInReason: Int?
         /// The labels of the items in ``declared``, and of those that only get a warning.

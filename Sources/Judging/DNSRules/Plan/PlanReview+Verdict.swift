@@ -7,7 +7,7 @@ extension PlanReview {
     package var checks: [Verdict.Check] {
         let ofRules = Rule.allCases.map { rule in
             let breaches = breaches(of: rule)
-            let isDeclared = rule == .mail && changes.contains(where: \.isDeclared)
+            let isDeclared = changes.contains { $0.isDeclared && rule == ($0.record == nil ? .data : .mail) }
             let fine = isDeclared ? "only what is declared" : "none is"
             return Verdict.Check(
                 name: rule.demand, holds: breaches.isEmpty,
@@ -75,6 +75,7 @@ extension PlanReview.Rule {
     fileprivate var demand: String {
         switch self {
         case .protected: "no protected resource is deleted or replaced"
+        case .data: "nothing that may hold data is deleted or replaced"
         case .zone: "no DNS outside the throwaway zone is changed"
         case .mail: "no mail record is deleted"
         }

@@ -4,7 +4,7 @@ import Basics
 package struct PlanReview: Sendable {
     /// A rule that a change can break.
     package enum Rule: String, Sendable, Encodable, CaseIterable {
-        case protected, zone, mail
+        case protected, data, zone, mail
     }
 
     /// Why a change breaks a rule.
@@ -26,11 +26,12 @@ package struct PlanReview: Sendable {
         package let address: String
         let record: Record?
         let refusals: [Refusal]
-        /// The `--may-differ` entry that would allow the change, if it removes a mail record.
+        /// The `--may-differ` entry that would allow the change, if it removes a mail record or may destroy data.
         let entry: String?
+        /// Whether ``entry`` was given.
+        package let isDeclared: Bool
 
-        /// Whether the change removes a mail record, and a `--may-differ` entry allows that.
-        package var isDeclared: Bool { entry != nil && !refusals.contains { $0.rule == .mail } }
+        private enum CodingKeys: CodingKey { case action, address, record, refusals, entry }
 
         /// Whether it breaks a rule.
         package var isRefused: Bool { !refusals.isEmpty }

@@ -8,14 +8,13 @@ package struct PlanRules: Sendable {
     package var protected: [ResourcePattern] = []
     /// The only zone that the plan may change; without one, every DNS change is refused.
     package var throwawayZone: ThrowawayZone?
-    /// Whether a DNS change that only a person can judge is refused until it is declared.
-    package var isStrict = false
-    /// The DNS changes that are meant, such as `dns: MX example.org`.
+    /// The changes that are meant, such as `dns: MX example.org` or `plan: vault_mount.old`.
     package var mayDiffer: [String] = []
 
     /// Rules that protect nothing and allow no DNS change.
     package init() {}
 
+    /// `strict` is still accepted, but the rules are always strict.
     package static let keys = ["protected", "throwawayZone", "strict"]
 
     package init(_ keys: YAMLMapping) throws {
@@ -26,7 +25,6 @@ package struct PlanRules: Sendable {
             }
             return pattern
         }
-        isStrict = try keys["strict"]?.bool() ?? false
         throwawayZone = try keys["throwawayZone"].map { node in
             let zone = try node.mapping(keys: ["id", "name"])
             return try ThrowawayZone(id: zone.require("id").string(), name: zone["name"]?.string())
@@ -38,7 +36,9 @@ package struct PlanRules: Sendable {
         let zone = throwawayZone.map { ZoneChange(of: plan, in: $0) }
         let changes = plan.changes.filter { $0.action != .keep }.map { review($0, within: zone) }
         let findings = ((zone?.findings ?? []) + plan.changes.compactMap(Self.removedTunnel)).map(judged)
-        let declared = changes.compactMap(\.entry) + findings.filter { $0.result == .declared }.map(\.entry)
+        let declared =
+            changes.filter(\.isDeclared).compactMap(\.entry)
+            + findings.filter { $0.result == .declared }.map(\.entry)
         let unmatched = protected.filter { pattern in
             !plan.changes.contains { pattern.matches($0.address) || pattern.matches($0.previousAddress) }
         }
@@ -58,16 +58,15 @@ package struct PlanRules: Sendable {
             switch finding.kind {
             case .fault: .refused
             case .risk where !declarations(of: finding.entry).isEmpty: .declared
-            case .risk where isStrict: .refused
+            case .risk: .refused
             default: .warning
             }
         return judged
     }
 
-    /// Reports a deleted or replaced tunnel, or its configuration or routes; the types differ between provider versions.
+    /// Reports a deleted or replaced tunnel, or its configuration or routes.
     private static func removedTunnel(in change: ResourceChange) -> DNSFinding? {
-        guard change.type.contains(/^cloudflare_(.+_)?tunnel/), [.delete, .replace].contains(change.action)
-        else { return nil }
+        guard change.isTunnel, [.delete, .replace].contains(change.action) else { return nil }
         return DNSFinding(
             kind: .risk, subject: "tunnel \(change.address.text)",
             reason: "it is \(change.action == .delete ? "deleted" : "replaced"), and sites may depend on it")
@@ -75,17 +74,25 @@ package struct PlanRules: Sendable {
 
     private func review(_ change: ResourceChange, within zone: ZoneChange?) -> PlanReview.ReviewedResource {
         let dns = DNSChange(change, zone: throwawayZone, within: zone)
-        let loss = dns?.mailRefusal
-        let entry = loss == nil ? nil : dns?.entry
-        let isDeclared = entry.map(declarations)?.isEmpty == false
-        let reasons: [(PlanReview.Rule, String?)] = [
-            (.protected, protectionRefusal(of: change)), (.zone, dns?.zoneRefusal),
-            (.mail, isDeclared ? nil : loss),
-        ]
+        let protection = protectionRefusal(of: change)
+        var reasons: [(PlanReview.Rule, String?)] = [(.protected, protection), (.zone, dns?.zoneRefusal)]
+        var entry: String?
+        var isDeclared = false
+        if let loss = dns?.mailRefusal {
+            entry = dns?.entry
+            isDeclared = entry.map(declarations)?.isEmpty == false
+            if !isDeclared { reasons.append((.mail, loss)) }
+        } else if dns == nil, protection == nil, !change.isTunnel, change.mayDestroyData {
+            let own = "plan: \(change.address.text)"
+            entry = own
+            // A pattern does not count, since it would also allow the next deletion, which nobody has seen.
+            isDeclared = mayDiffer.contains(own)
+            if !isDeclared { reasons.append((.data, "it may hold data that no apply brings back")) }
+        }
         return PlanReview.ReviewedResource(
             action: change.action, address: change.address.text, record: dns?.record,
             refusals: reasons.compactMap { rule, reason in reason.map { .init(rule: rule, reason: $0) } },
-            entry: entry)
+            entry: entry, isDeclared: isDeclared)
     }
 
     private func protectionRefusal(of change: ResourceChange) -> String? {
@@ -96,4 +103,9 @@ package struct PlanRules: Sendable {
         guard let now, afterwards == nil else { return nil }
         return "it is moved to an address that `\(now.text)` does not protect"
     }
+}
+
+extension ResourceChange {
+    /// The types of a tunnel, its configuration and its routes differ between the provider's versions.
+    fileprivate var isTunnel: Bool { type.hasPrefix("cloudflare_") && type.contains("_tunnel") }
 }

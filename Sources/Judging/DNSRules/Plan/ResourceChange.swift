@@ -17,6 +17,8 @@ package struct ResourceChange: Sendable {
     let previousAddress: ResourceAddress
     let type: String
     let action: PlannedAction
+    /// Whether the real object is deleted; one that is only forgotten stays.
+    let destroys: Bool
     /// The attributes before the change; nil if the resource is created.
     package let before: Attributes?
     /// The attributes after the change; nil if the resource is deleted or forgotten.
@@ -43,6 +45,7 @@ package struct ResourceChange: Sendable {
         self.address = address
         self.previousAddress = previousAddress
         self.action = action
+        destroys = change.actions.contains("delete")
         type = entry.type
         before = action == .create ? nil : Attributes(change.before, sensitive: change.beforeSensitive)
         after =

@@ -42,6 +42,7 @@ struct GateBuilder {
             verdicts: readVerdicts(from: evidence, rowMaterials: rowMaterials),
             evidenceProblems: evidence.problems,
             undrilledSections: try undrilledSections(),
+            refusedWorkflows: try refusedWorkflows(),
             requiresSignature: requiresSignature,
             pathsToApprove: change.pathsToApprove,
             areFilesApproved: applicable.areFilesApproved,
@@ -52,6 +53,7 @@ struct GateBuilder {
         gate.changedFiles = makeChangedFilesLookup()
         gate.controls = try makeControlJudge(reading: evidence)
         gate.badNight = try makeBadNightJudge()
+        gate.profilesWithFacts = Set(manifestChecks.filter(\.value.namesProductionFacts).keys)
         return gate
     }
 
@@ -83,12 +85,11 @@ struct GateBuilder {
         return byProfile
     }
 
-    /// Only the profiles under `checks` in the policy are included.
     private func digestsForChecks(from materials: [String: [Material: String]]) throws
         -> [String: ProfileDigests]
     {
         var digests: [String: ProfileDigests] = [:]
-        for profile in configuration.policy.checks.keys {
+        for profile in configuration.profiles.keys {
             let baseLab = try lab.digest(ofLab: profile, at: lab.changed.base)
             digests[profile] = ProfileDigests(head: materials[profile] ?? [:], base: baseLab)
         }
@@ -110,6 +111,15 @@ struct GateBuilder {
     private func makeBadNightJudge() throws -> BadNightJudge? {
         guard configuration.policy.badNightMustPass else { return nil }
         return try BadNightJudge(of: configuration.map.rows, checks: manifestChecks)
+    }
+
+    /// The workflows are read as they are after the change, so that the change which corrects one can be accepted.
+    private func refusedWorkflows() throws -> [String] {
+        let repository = lab.changed.repository
+        let commit = lab.changed.head
+        let paths = try repository.regularFiles(at: commit).map(\.path)
+        let workflows = Workflows(among: paths, in: repository.path) { try? repository.text($0, at: commit) }
+        return workflows.objections(besides: configuration.policy.granted(at: change.now))
     }
 
     private func undrilledSections() throws -> [String] {

@@ -16,8 +16,8 @@ package struct GateCommand: ParsableCommand {
             isolation must be proven, and its lab must be able to represent the class and the fault. Rules, \
             policy, map and keys are read from the base. docs/guides/07-gate.md has the details.
 
-            In CI (CI=true) only evidence that a trusted key signed counts, and it is read from the branch \
-            drill-evidence if there is one.
+            In CI (CI=true, CI=1) only evidence that a trusted key signed counts, and it is read from the \
+            branch drill-evidence if there is one.
 
             Exits 0 when the change is accepted, 1 when it is refused, 2 when the gate cannot decide.
 
@@ -73,10 +73,10 @@ package struct GateCommand: ParsableCommand {
 
     /// `isForRun` is true for `--run` and `--approve`.
     func promotion(isForRun: Bool) throws -> Promotion {
-        let isInCI = Settings.current.variables["CI"] == "true"
         let request = Promotion.Request(
             repository: repository, base: base, evidence: evidence, trustedHead: trustedHead,
-            requiresSignature: requireSignature || isInCI, decided: decided, asked: Set(classes),
+            requiresSignature: requireSignature || Settings.current.isCI, decided: decided,
+            asked: Set(classes),
             isForRun: isForRun)
         return try Promotion.decide(request)
     }

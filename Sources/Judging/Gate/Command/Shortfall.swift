@@ -105,8 +105,10 @@ package struct Shortfall {
     /// Lists the gate's objections that drilling cannot fix, such as a missing approval.
     private static func decisionObstacles(in promotion: Promotion) -> [String] {
         var obstacles = promotion.decision.reasons
-        let damagedEvidence = messages(in: promotion.decision, withRemedy: .restoreControls)
-        for message in damagedEvidence + standInProblems(in: promotion) where !obstacles.contains(message) {
+        let ofCases = [Obstacle.Remedy.restoreControls, .correction, .productionFacts].flatMap { remedy in
+            messages(in: promotion.decision, withRemedy: remedy)
+        }
+        for message in ofCases + standInProblems(in: promotion) where !obstacles.contains(message) {
             obstacles.append(message)
         }
         if let digest = promotion.missingApproval?.digest { obstacles.append(NextSteps.approve(digest)) }

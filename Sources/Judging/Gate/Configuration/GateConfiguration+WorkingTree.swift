@@ -1,3 +1,4 @@
+import DrillManifest
 import Foundation
 import Runbooks
 
@@ -17,6 +18,12 @@ extension GateConfiguration {
         guard let configuration = try? GateConfiguration(in: project) else { return [] }
         let classes = Set(configuration.rules.rules.flatMap(\.classes))
         return configuration.unappliedClasses(among: classes)
+    }
+
+    /// Explains each workflow of a project's repository that the gate refuses.
+    package static func refusedWorkflows(in repository: String, of project: String) -> [String] {
+        let granted = (try? GateConfiguration(in: project))?.policy.granted(at: Date()) ?? []
+        return Workflows(in: repository).objections(besides: granted)
     }
 
     private init(in project: String) throws(GateError) {

@@ -88,6 +88,13 @@ package struct GateConfiguration: Sendable {
 
     func components(of profile: String) -> [ParityManifest.Component] { standIns[profile]?.components ?? [] }
 
+    /// The checks that a change needs beside its drills; `Apply`, unless the policy has a list for the class.
+    func checks(of profile: String, for changeClass: ChangeClass) -> [String] {
+        if let listed = policy.checks[profile]?[changeClass] { return listed }
+        let hasManifest = profiles[profile]?.checks != nil
+        return changeClass.canBeApplied && hasManifest ? [Verdict.applySuite] : []
+    }
+
     /// Returns at most one hint for each of the user's profiles, and none for a built-in profile.
     func unappliedClasses(among classes: Set<ChangeClass>) -> [String] {
         usersProfiles.keys.sorted().compactMap { profile in
@@ -100,7 +107,7 @@ package struct GateConfiguration: Sendable {
     }
 
     private func lacksApply(_ changeClass: ChangeClass, in profile: String) -> Bool {
-        let checks = policy.checks[profile]?[changeClass] ?? []
+        let checks = checks(of: profile, for: changeClass)
         // The check `Plan` is for changes that no lab can apply, such as DNS at a provider. It takes the place of `Apply`.
         return changeClass.canBeApplied && !checks.contains(Verdict.applySuite) && !checks.contains("Plan")
     }

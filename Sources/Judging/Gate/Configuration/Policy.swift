@@ -1,3 +1,4 @@
+import Basics
 import DrillManifest
 import Evidence
 import Foundation
@@ -10,11 +11,13 @@ struct Policy: Sendable {
     static let clockTolerance: TimeInterval = 3600
 
     /// A temporary permission to count verdicts from a lab that uses a stand-in or can reach outside hosts.
+    ///
+    /// A grant can also say that a workflow does not reach production.
     struct Grant: Sendable {
         /// The value of `component` that marks a permission for the lab to reach hosts outside the sandbox.
         static let downloads = "downloads"
 
-        /// The component of production that the stand-in replaces.
+        /// The component of production that the stand-in replaces, or the path of a workflow.
         let component: String
         /// The stand-in's name, with or without its version; nil if the lab simply lacks the component.
         let standIn: String?
@@ -35,7 +38,8 @@ struct Policy: Sendable {
             if let hostsNode = fields["hosts"], component != Self.downloads {
                 throw hostsNode.error("`hosts` belongs to a grant with `component: \(Self.downloads)`")
             }
-            classes = try fields.require("classes").changeClasses()
+            let isOfWorkflow = Workflows.folders.contains(component.parent)
+            classes = isOfWorkflow ? [] : try fields.require("classes").changeClasses()
             // The gate does not use `reason` and `owner`, but every grant must say why it exists and who is responsible.
             for key in ["reason", "owner"] {
                 guard let text = try fields[key]?.string(), !text.allSatisfy(\.isWhitespace) else {
@@ -70,6 +74,7 @@ struct Policy: Sendable {
     /// The checks that must pass in addition to the drills, by profile and change class.
     ///
     /// For example, `Apply` applies the change to a running lab, and `Parity` compares the lab with production.
+    /// ``GateConfiguration/checks(of:for:)`` adds the default.
     let checks: [String: [ChangeClass: [String]]]
     /// Whether each case needs a control; profiles without a manifest need none.
     let emptySectionMustFail: Bool
@@ -86,13 +91,18 @@ struct Policy: Sendable {
             "realBackupsMustPass",
         ])
         maxAgeDays = try fields.require("maxAgeDays").int(in: 1...366)
-        emptySectionMustFail = try fields["emptySectionMustFail"]?.bool() ?? false
-        realBackupsMustPass = try fields["realBackupsMustPass"]?.bool() ?? false
+        emptySectionMustFail = try fields["emptySectionMustFail"]?.bool() ?? true
+        realBackupsMustPass = try fields["realBackupsMustPass"]?.bool() ?? true
         let badNight = try Self.parseBadNight(fields["badNightMustPass"])
         badNightMustPass = badNight.forDrills
         badNightOfApplyMustPass = badNight.forApply
         grants = try (fields["grants"]?.list() ?? []).map(Grant.init)
         checks = try Self.parseChecks(fields["checks"])
+    }
+
+    /// The components, and so also the workflows, that have a valid grant.
+    func granted(at time: Date) -> Set<String> {
+        Set(grants.filter { $0.isValid(at: time) }.map(\.component))
     }
 
     /// Expired grants are included.

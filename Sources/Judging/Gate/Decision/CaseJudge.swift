@@ -30,6 +30,8 @@ struct CaseJudge {
     let now: Date
     /// Lists the files that have changed since a verdict was made.
     let changedFiles: @Sendable (ProvenVerdict) -> [String]
+    /// The profiles whose manifests name production's facts after the change.
+    let profilesWithFacts: Set<String>
 
     func state(ofCase name: String, in row: RecoveryMap.Row, for classes: Set<ChangeClass>)
         -> RequiredRun.Case
@@ -51,7 +53,9 @@ struct CaseJudge {
         for classes: Set<ChangeClass>
     ) -> RequiredRun.Case {
         let name = Self.displayName(of: changeCase, inCheck: check)
-        let onAnyBase = verdicts(ofCheck: check, as: changeCase, in: profile)
+        var onAnyBase = verdicts(ofCheck: check, as: changeCase, in: profile)
+        // A pass without production's facts shows only that the lab is as `parity.yml` says.
+        if check == "Parity" { onAnyBase.removeAll { $0.result == .passed && !$0.hasProductionFacts } }
         let onThisBase = onAnyBase.filter(digests.fitsBase)
         var result = RequiredRun.Case(name: name, obstacles: [])
         if !onThisBase.isEmpty {
@@ -62,11 +66,22 @@ struct CaseJudge {
         } else {
             result.obstacles = [.drill("there is no passed verdict: it was never run")]
         }
+        if check == "Parity", !onAnyBase.contains(where: { $0.materials == digests.head }),
+            !profilesWithFacts.contains(profile)
+        {
+            result.obstacles = [Self.missingFacts]
+        }
         result.changeCase = changeCase
         result.isVariant = changeCase.variant != nil
         result.applied = newestReportOfChange(among: onThisBase, withInputs: digests.head)
         return result
     }
+
+    private static let missingFacts = Obstacle(
+        message:
+            "Parity is unproven without production's facts: write them into a file, and name it in the manifest "
+            + "with `gates: {Parity: {prod: FILE}}` (docs/reference/fidelity-gates.md)",
+        remedy: .productionFacts)
 
     private static func displayName(of changeCase: ChangeCase, inCheck check: String) -> String {
         guard changeCase == .plain else { return changeCase.name }
@@ -104,11 +119,12 @@ struct CaseJudge {
     private func state(
         named name: String, from oldestFirst: [ProvenVerdict], against requirement: Requirement
     ) -> RequiredRun.Case {
+        let withSameInputs = oldestFirst.filter { $0.materials == requirement.materials }
+        if let loss = standingLoss(among: withSameInputs) { return .init(name: name, obstacles: [loss]) }
         let obstacles = obstacles(among: oldestFirst.reversed(), against: requirement)
         var result = RequiredRun.Case(name: name, obstacles: obstacles)
         guard obstacles.isEmpty else { return result }
 
-        let withSameInputs = oldestFirst.filter { $0.materials == requirement.materials }
         let passedOrFailed = withSameInputs.filter { $0.result != .unproven }
         let acceptedVerdict = withSameInputs.last { $0.isReliable(requiringSignature: requiresSignature) }
         result.declared = acceptedVerdict?.declared
@@ -117,7 +133,25 @@ struct CaseJudge {
         return result
     }
 
-    /// Earlier failures do not cancel a pass, because an overloaded host can make a good runbook fail.
+    /// Files that have lost data once can do so in production, so no later pass with the same files counts.
+    ///
+    /// Only a change may lose data on purpose. Its user then declares the loss, and a person must approve that.
+    private func standingLoss(among oldestFirst: [ProvenVerdict]) -> Obstacle? {
+        func isDeclarable(_ verdict: ProvenVerdict) -> Bool { !verdict.isOfDrill && verdict.loss == .data }
+        let losses = oldestFirst.filter { $0.loss != nil }
+        guard let lost = losses.last(where: { !isDeclarable($0) }) ?? losses.last else { return nil }
+        let words = "run \(lost.run) failed for lost data, which holds until the files change"
+        guard isDeclarable(lost) else {
+            return Obstacle(message: "\(words): \(lost.reason)", remedy: .correction)
+        }
+        let newest = oldestFirst.last { $0.isReliable(requiringSignature: requiresSignature) }
+        let declaredSince = Set(newest?.change?.mayDiffer ?? []).subtracting(lost.change?.mayDiffer ?? [])
+        let hasDeclaredLoss = newest?.change?.effects.contains { $0.kind == .declared } == true
+        if hasDeclaredLoss, !declaredSince.isEmpty { return nil }
+        return .drill("\(words), or you declare the loss with --may-differ: \(lost.reason)")
+    }
+
+    /// Other failures do not cancel a pass, because an overloaded host can make a good runbook fail.
     ///
     /// But the user should know about them, because an unreliable runbook also passes if it is drilled often enough.
     private static func warningAboutFailures(among runs: [ProvenVerdict]) -> String? {

@@ -15,6 +15,12 @@ enum NextSteps {
     ) -> [String] {
         var lines = commands(for: decision, under: configuration, base: base)
         if !lines.isEmpty { lines.append("or add --run to `drillctl gate`, which does all of that") }
+        if !decision.drills(needing: [.correction]).isEmpty {
+            lines.insert("correct what has lost the data: the change, the runbook or the case", at: 0)
+        }
+        if !decision.drills(needing: [.productionFacts]).isEmpty {
+            lines.insert("name production's facts in the manifest", at: 0)
+        }
         if !decision.drills(needing: [.restoreControls]).isEmpty {
             lines.append(
                 "restore evidence/mutations; or move it away, and run the controls and the drills again")

@@ -14,6 +14,10 @@ struct Obstacle: Sendable, Hashable {
         case signedControl
         /// Restore the damaged folder `evidence/mutations`, or move that folder away and run the controls again.
         case restoreControls
+        /// Correct the files, since they have lost data.
+        case correction
+        /// Collect production's facts, and name them in the manifest.
+        case productionFacts
         /// Have a person approve what `drillctl apply` has found, for example that the change deletes a table.
         case approval
     }

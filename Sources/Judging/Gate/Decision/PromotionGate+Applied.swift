@@ -138,7 +138,7 @@ extension PromotionGate {
             for drill in drillsRestoringTouchedData where !drillsWithRequiredCase.contains(drill) {
                 notes.append(
                     "the change touches data that \(drill) restores from real backups; to have it tried on them, "
-                        + "add `realBackupsMustPass: true` to \(GateConfiguration.policyFile)")
+                        + "remove `realBackupsMustPass: false` from \(GateConfiguration.policyFile)")
             }
         }
         return notes

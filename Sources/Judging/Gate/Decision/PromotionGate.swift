@@ -13,6 +13,8 @@ struct PromotionGate: Sendable {
     var evidenceProblems: [String] = []
     /// One message for each runbook section that has no drill, in the runbooks that the change edits.
     var undrilledSections: [String] = []
+    /// One message for each workflow that may change production before a merge.
+    var refusedWorkflows: [String] = []
     let requiresSignature: Bool
     /// The changed files that a person must approve, by the old rules or by the new ones.
     var pathsToApprove: [String] = []
@@ -27,10 +29,12 @@ struct PromotionGate: Sendable {
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
     /// The digests of each profile's files, by the profile's name; verdicts of checks such as `Apply` must match them.
     var profiles: [String: ProfileDigests] = [:]
-    /// Looks for each case's control; nil unless the policy requires controls.
+    /// Looks for each case's control; nil if the policy switches controls off.
     var controls: ControlJudge?
     /// Lists the bad-night variants of each case; nil unless the policy requires them.
     var badNight: BadNightJudge?
+    /// The profiles whose manifests name production's facts after the change.
+    var profilesWithFacts: Set<String> = []
     /// Lists the files that have changed since a verdict, so that a refusal can name them.
     var changedFiles: @Sendable (ProvenVerdict) -> [String] = { _ in [] }
 
@@ -52,7 +56,7 @@ struct PromotionGate: Sendable {
         }
         let allPathsToApprove = (classification.pathsToApprove + pathsToApprove).distinct
         let reasons =
-            classification.problems + missingApproval(of: allPathsToApprove)
+            classification.problems + refusedWorkflows + missingApproval(of: allPathsToApprove)
             + gapsInEvidence(for: classes, in: classification, checks: checks)
         let notes =
             configuration.unappliedClasses(among: classification.classes) + untriedRealBackups(in: checks)
@@ -102,7 +106,8 @@ struct PromotionGate: Sendable {
     private var judge: CaseJudge {
         CaseJudge(
             configuration: configuration, verdicts: verdicts, materials: materials,
-            requiresSignature: requiresSignature, now: now, changedFiles: changedFiles)
+            requiresSignature: requiresSignature, now: now, changedFiles: changedFiles,
+            profilesWithFacts: profilesWithFacts)
     }
 
     private func rows(covering changeClass: ChangeClass) -> [RecoveryMap.Row] {
@@ -150,7 +155,7 @@ struct PromotionGate: Sendable {
         -> [RequiredRun]
     {
         var checks: [RequiredRun] = []
-        for profile in configuration.policy.checks.keys.sorted() {
+        for profile in configuration.profiles.keys.sorted() {
             for check in [Verdict.applySuite] + Verdict.gateSuites {
                 let requiringClasses = classes.filter { changeClass in
                     isRequired(check, of: profile, for: changeClass, in: classification)
@@ -165,8 +170,7 @@ struct PromotionGate: Sendable {
     private func isRequired(
         _ check: String, of profile: String, for changeClass: ChangeClass, in classification: Classification
     ) -> Bool {
-        let listedChecks = configuration.policy.checks[profile]?[changeClass] ?? []
-        guard listedChecks.contains(check) else { return false }
+        guard configuration.checks(of: profile, for: changeClass).contains(check) else { return false }
         let hasChangedFile = classification.profiles(touching: changeClass).contains(profile)
         if hasChangedFile { return true }
         // None of this profile's own files of this class has changed, so `Apply` would have nothing to apply.

@@ -19,6 +19,10 @@ struct ProvenVerdict: Sendable, Equatable {
     var reason = Verdict.noVerdictYet
     /// The category of ``reason``, such as `memoryLimit`.
     var cause: Verdict.Cause?
+    /// What the case has lost, if it has failed for that.
+    var loss: Verdict.Loss?
+    /// Whether `Parity` has compared the lab with any of production's facts.
+    var hasProductionFacts = false
     /// Problems that the run noticed, but that did not change its result.
     var warnings: [String] = []
     /// The kind of the fault; nil if none was injected.

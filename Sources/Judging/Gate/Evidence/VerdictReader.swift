@@ -99,6 +99,8 @@ struct VerdictReader {
         proven.result = verdict.result
         proven.reason = verdict.reason
         proven.cause = verdict.cause
+        proven.loss = verdict.loss
+        proven.hasProductionFacts = verdict.productionFacts != nil
         proven.faultKind = verdict.fault?.kind
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
         proven.change = verdict.change

@@ -132,6 +132,7 @@ struct SurveyCheck {
         report.warnedItems = warnedItems
         report.declaredItems = comparison.declared.labels
         report.scheduledJobs = scheduledJobs
+        report.hasLostData = comparison.hasLostData ? true : nil
         return report
     }
 

@@ -41,12 +41,19 @@ package struct Parity: GateComponent {
                 against: ParityManifest(
                     contentsOf: "\(folder)/parity.yml", architecture: Architecture.host.kernelName),
                 observed: run.observed)
+        }
+        if let prod, prod.comparesAny(of: run.observed) {
+            await run.amend { $0.productionFacts = prod.file }
+            await run.note(
+                "Production's facts are those of \(prod.file). \(prod.origin ?? "Keep that file current.")")
             let missing = prod.missing(from: run.observed)
             if !missing.isEmpty {
                 await run.note("Prod's facts do not include: \(missing.joined(separator: ", ")).")
             }
         } else {
-            await run.note("Nothing was compared with prod itself; `drillctl parity --prod FILE` does that.")
+            await run.note(
+                "Nothing was compared with production itself, so this is unproven for `drillctl gate`. Name its facts in `gates.Parity.prod`."
+            )
         }
         for check in checks { await run.record(check.name, holds: check.holds, seen: check.seen) }
     }

@@ -6,12 +6,20 @@ import StrictYAML
 /// The versions that the operator has found in production, for some of the components of `parity.yml`.
 package struct ProdFacts: Sendable {
     private let facts: [(component: String, version: String)]
+    /// The file, as messages call it.
+    let file: String
+    /// The comment on the file's first line, which says where the facts come from; nil if it has none.
+    let origin: String?
 
     /// Reads a YAML file that maps components to versions; `name` is what errors call it, by default its path.
     ///
     /// - Throws: `YAMLError` if it has no fact or an empty one, as after a command that failed.
     package init(contentsOf path: String, name: String? = nil) throws {
-        let document = try YAMLNode(contentsOf: path, name: name)
+        let source = try TextFile(path, name: name)
+        let text = try source.text()
+        let document = try YAMLNode(parsing: text, file: source.name)
+        file = source.name
+        origin = text.hasPrefix("# ") ? String(text.dropFirst(2).prefix { !$0.isNewline }) : nil
         let entries = document.isNull ? [] : try document.entries()
         guard !entries.isEmpty else {
             throw document.error("this file lists no versions; write `component: version` on each line")
@@ -49,6 +57,11 @@ package struct ProdFacts: Sendable {
                 : check(
                     false, "`prodVersion` is \(expected)\(Parity.difference(of: version, from: expected))")
         }
+    }
+
+    /// Whether a fact is about a component that the lab has.
+    func comparesAny(of observed: [ParityObservation]) -> Bool {
+        observed.contains { one in one.observed != nil && facts.contains { $0.component == one.component } }
     }
 
     /// The components that are observed in the lab, and of which the file says nothing.

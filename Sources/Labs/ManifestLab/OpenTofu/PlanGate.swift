@@ -11,7 +11,7 @@ package import StrictYAML
 /// The fidelity gate `Plan`: each root module is planned in the sandbox, and its plan is checked against the rules.
 package struct PlanGate: GateComponent {
     package static let summary =
-        "no plan removes what is protected, or changes DNS outside the throwaway zone"
+        "no plan destroys data, breaks the zone, or changes DNS outside the throwaway zone"
 
     package let roots: [TofuRoot]
     let rules: PlanRules
@@ -51,7 +51,7 @@ package struct PlanGate: GateComponent {
         var reviews: [PlanReview] = []
         for root in chosen {
             do {
-                let plan = try await root.plan(in: testbed, againstBase: rules.isStrict)
+                let plan = try await root.plan(in: testbed)
                 reviews.append(try await record(plan, of: root, by: rules, in: run))
             } catch let failure as TofuRoot.NoPlan {
                 await run.record("\(root.path): tofu makes a plan", holds: false, seen: failure.reason)

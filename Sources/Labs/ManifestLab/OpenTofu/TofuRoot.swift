@@ -51,11 +51,12 @@ package struct TofuRoot: Sendable {
 
     /// Plans the code that the testbed shows, against a copy of the state.
     ///
-    /// - Parameter againstBase: Whether edited code is planned against the state file that the sandbox was made with.
+    /// Edited code is planned against the state file that the sandbox was made with.
+    ///
     /// - Throws: ``NoPlan`` if the code is to blame, and `DrillError` if the sandbox lacks something.
-    func plan(in testbed: Testbed, againstBase: Bool) async throws -> TofuPlan {
+    func plan(in testbed: Testbed) async throws -> TofuPlan {
         let base = Mount(source: testbed.sandbox.plan.folder, target: "/unchanged")
-        let testbed = testbed.with { root in if againstBase, isPlannedOnly { root.mounts.append(base) } }
+        let testbed = testbed.with { root in if isPlannedOnly { root.mounts.append(base) } }
         let output: Testbed.Output
         do {
             output = try await testbed.run(

@@ -7,7 +7,7 @@ shift 3
 PATH=/tools-for-plans:$PATH
 lacks() { echo "$1" >&2; exit 1; }
 command -v tofu >/dev/null || lacks 'there is no tofu; add opentofu to `tools`, for the operator'
-# An edit of both the code and the state file would leave an empty plan. Under strict rules, /unchanged has the base's files.
+# An edit of both the code and the state file would leave an empty plan. So /unchanged has the base's files.
 if [ -s "/unchanged/$state" ] && ! diff -rq "/unchanged/$root" "$root" -x "${state##*/}" >/dev/null 2>&1; then
     state=/unchanged/$state
 fi

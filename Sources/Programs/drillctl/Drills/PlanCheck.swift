@@ -12,19 +12,19 @@ struct PlanCheck: ParsableCommand {
         abstract: "Check an OpenTofu plan for deletions and DNS changes.",
         discussion: """
             Refuses the deletion or replacement of a protected resource, any DNS change outside the \
-            throwaway zone, the deletion of a mail record, and a zone that no longer works. It warns if mail goes \
-            elsewhere, or if a sender, a DKIM key, a name or a tunnel is removed. Of the plan's values, it prints \
-            only those of DNS records that are not sensitive. \
+            throwaway zone, and a zone that no longer works. Until you declare it with --may-differ, it also \
+            refuses to destroy what may hold data, to send mail elsewhere, or to remove a mail record, a sender, a \
+            name or a tunnel. Of the plan's values, it prints only those of DNS records that are not sensitive. \
             It needs no sandbox; `drillctl run Plan` makes the plans in one.
 
-            The rules come from the profile's gate Plan. If you give --protect or --zone-id, only those \
+            The patterns and the zone come from the profile's gate Plan. If you give --protect or --zone-id, only those \
             options apply, unless you also give --profile. docs/reference/plan.md explains the rules.
 
-            Exits 0 when nothing is refused, 1 when something is, 2 when the file is not a plan or there are \
-            no rules.
+            Exits 0 when nothing is refused, 1 when something is, 2 when the file is not a plan or --profile \
+            has no gate Plan.
 
             Example:
-              $ tofu plan -out=plan && tofu show -json plan | drillctl plan-check - --strict
+              $ tofu plan -out=plan && tofu show -json plan | drillctl plan-check -
             """)
 
     @Argument(help: "The output of `tofu show -json`; - for standard input.") var file: String
@@ -40,8 +40,7 @@ struct PlanCheck: ParsableCommand {
     var protect: [ResourcePattern] = []
     @Option(help: ArgumentHelp("The throwaway zone's zone_id.", valueName: "id")) var zoneId: String?
     @Option(help: ArgumentHelp("That zone's domain.", valueName: "domain")) var zoneName: String?
-    @Flag(help: "Refuse the DNS changes that only a person can judge, until they are declared.") var strict =
-        false
+    @Flag(help: "Has no effect, since the rules are always strict.") var strict = false
     @OptionGroup var losses: DeclaredLosses
     @Flag(help: "Print one JSON object.") var json = false
 
@@ -103,16 +102,14 @@ struct PlanCheck: ParsableCommand {
         if profile != nil || (protect.isEmpty && zoneId == nil) {
             let checkout = try Checkout()
             let name = profile ?? checkout.chosenProfile()
-            guard let own = try checkout.project(ofProfile: name).manifestProfile(named: name)?.planRules
-            else {
+            let own = try checkout.project(ofProfile: name).manifestProfile(named: name)?.planRules
+            guard own != nil || profile == nil else {
                 throw DrillError(
-                    "profile \(name) has no gate Plan, so there are no rules",
-                    next: "name another with --profile, or give --protect and --zone-id")
+                    "profile \(name) has no gate Plan", next: "name another, or leave --profile out")
             }
-            rules = own
+            rules = own ?? rules
         }
         rules.protected += protect
-        rules.isStrict = rules.isStrict || strict
         rules.mayDiffer = losses.mayDiffer
         if let zoneId { rules.throwawayZone = ThrowawayZone(id: zoneId, name: zoneName) }
         return rules

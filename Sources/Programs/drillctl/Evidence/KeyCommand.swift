@@ -13,7 +13,7 @@ struct KeyCommand: ParsableCommand {
                 Writes an Ed25519 key in PEM: the private key to PATH, readable only by you, and the public \
                 key to PATH.pub. It never overwrites a file. Drills sign with the key in \
                 ~/.config/recovery-drills/key, or with the one that DRILL_KEY names. CI needs only the \
-                package key. Prints the public key in hexadecimal.
+                public key. Prints the public key in hexadecimal.
 
                 Example:
                   $ drillctl key new

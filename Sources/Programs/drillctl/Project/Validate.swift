@@ -61,6 +61,9 @@ struct Validate: AsyncParsableCommand {
             problems += GateConfiguration.problem(in: checkout.path).map { [$0] } ?? []
             gaps += GateConfiguration.omissions(in: checkout.path).map { "note: \($0)" }
         }
+        for (folder, place) in GateSetup(of: checkout).repositories {
+            problems += GateConfiguration.refusedWorkflows(in: folder, of: checkout.path).map { place + $0 }
+        }
         // An unreadable file makes several checks report the same line, so duplicates are removed.
         let lines = problems.flatMap { $0.replacing(checkout.path + "/", with: "").split(separator: "\n") }
         let distinct = lines.enumerated().filter { lines.firstIndex(of: $1) == $0 }.map {

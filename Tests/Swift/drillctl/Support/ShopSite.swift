@@ -9,6 +9,17 @@ import Testing
 struct ShopSite {
     static let manifest = "drills/sandbox/profile.yml"
 
+    /// A policy that asks for the drills, and for no more than is named here.
+    static func policy(controls: Bool = false, apply: Bool = false) -> String {
+        """
+        maxAgeDays: 40
+        grants: []
+        emptySectionMustFail: \(controls)
+        checks: {sandbox: {ansible: [\(apply ? "Apply" : "")]}}
+
+        """
+    }
+
     let site: GateSite
     var store: EvidenceStore { EvidenceStore(root: URL(filePath: "\(site.program.scratch)/evidence")) }
 
@@ -19,6 +30,7 @@ struct ShopSite {
         for path in try FileManager.default.subpathsOfDirectory(atPath: shop) {
             files[path] = try? String(contentsOfFile: "\(shop)/\(path)", encoding: .utf8)
         }
+        files[".gate/policy.yml"] = Self.policy()
         edit(&files)
         site = try GateSite(files, copying: [])
         _ = try SigningKey.create(at: "\(site.program.scratch)/key")

@@ -18,9 +18,17 @@ struct TwoProfileSite {
             "cluster | Power | PowerCut | at once; old clocks",
         ].map { "| \($0) | \(classes) | 10 min | 0 writes | - | - | - | - |\n" }.joined()
 
+    /// A policy that asks only for the drills, and for a plan of DNS.
+    static let policy = """
+        maxAgeDays: 35
+        emptySectionMustFail: false
+        checks: {cluster: {ansible: [], gitops: [], vault: [], dns: [Plan]}}
+
+        """
+
     init() throws {
         var files = [
-            "RECOVERY_MAP.md": Self.map, ".gate/policy.yml": "maxAgeDays: 35\n",
+            "RECOVERY_MAP.md": Self.map, ".gate/policy.yml": Self.policy,
             "Ansible/guard/plugin.py": "pass\n", "Fixtures/cluster/profile.yml": Self.manifest,
             "Fixtures/cluster/hooks/unseal.sh": "true\n",
             "Fixtures/cluster/repositories/erp/values.yaml": "a: 1\n",
