@@ -77,7 +77,7 @@ def push(target: Target) -> None:
     git("branch", f"--set-upstream-to=origin/{branch}")
     for file in target.files:
         file.write_text(with_mistake(read(file), target.key), errors="surrogateescape")
-    git("add", "--force", *target.files)
+    git("add", "--force", "--", *target.files)
     git("commit", "--quiet", f"--message=Change the {target.key} of {target.name}")
     # The lab's repository has an empty runbook, and `git pull --rebase` would refuse that difference.
     git("update-index", "--skip-worktree", "--", *git("diff", "--name-only", "-z").split("\0")[:-1])

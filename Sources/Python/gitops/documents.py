@@ -8,6 +8,7 @@ from typing import Any
 
 import yaml
 
+from . import limits
 from .kube import Failure, Object
 
 NO_BREAK = "\u00a0"
@@ -32,6 +33,7 @@ for tag in ("timestamp", "value"):
 def text_of(file: Path, name: str) -> str:
     """Argo CD reads UTF-8, and UTF-16 with a byte order mark."""
     try:
+        limits.check_size(file.stat().st_size, name)
         data = file.read_bytes()
     except OSError as error:
         raise Failure(f"{name}: {error.strerror}") from None
@@ -45,16 +47,15 @@ def text_of(file: Path, name: str) -> str:
     return text
 
 
-def plain_scalars(node: yaml.Node, seen: set[int]) -> Iterator[yaml.ScalarNode]:
-    """The keys and values without quotes. An alias may lead back to a node that was `seen`."""
+def plain_scalars(node: yaml.Node) -> Iterator[yaml.ScalarNode]:
+    """The keys and values without quotes."""
     if isinstance(node, yaml.ScalarNode):
         if not node.style:
             yield node
-    elif id(node) not in seen:
-        seen.add(id(node))
+    else:
         for child in node.value:
             for part in child if isinstance(child, tuple) else [child]:
-                yield from plain_scalars(part, seen)
+                yield from plain_scalars(part)
 
 
 def no_break_space(name: str, line: int) -> Failure:
@@ -75,15 +76,24 @@ def explained(error: yaml.YAMLError, text: str, name: str) -> Failure:
     return Failure(f"{name}:{last}: this is not valid YAML or JSON: {problem}")
 
 
+def constructed(node: yaml.Node, loader: Loader, name: str) -> Any:
+    try:
+        return loader.construct_document(node)
+    except (ValueError, LookupError):  # Such as `!!int x`, or a number of thousands of digits.
+        raise Failure(f"{name}:{node.start_mark.line + 1}: a value does not fit its type; put it in quotes") from None
+
+
 def parse(text: str, name: str) -> list[Object]:
     """The mappings in a text, with the items of a `List` in its place."""
     loader, found = Loader(text), list[Object]()
+    has_no_break_space = NO_BREAK in text
     try:
+        limits.check(text, name)
         while loader.check_node() and (node := loader.get_node()):
-            for scalar in plain_scalars(node, set()) if NO_BREAK in text else []:
+            for scalar in plain_scalars(node) if has_no_break_space else []:
                 if MISPLACED.search(scalar.value):
                     raise no_break_space(name, scalar.start_mark.line + 1)
-            value = loader.construct_document(node)
+            value = constructed(node, loader, name)
             is_list = isinstance(value, dict) and value.get("kind") == "List" and isinstance(value.get("items"), list)
             for item in value["items"] if is_list else [value]:
                 if isinstance(item, dict):

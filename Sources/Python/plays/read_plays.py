@@ -12,6 +12,7 @@ because Ansible loads no playbook while one of its collections is missing, and n
 
 import argparse
 import functools
+import itertools
 import json
 import re
 import sys
@@ -49,6 +50,9 @@ TOP = Path.cwd()
 MAGIC = re.compile(r"(ansible|inventory|role|template|getent|discovered)_\w+|play_hosts|hostvars|vars|omit|loop|item")
 IMAGE = re.compile(r"""^[ \t-]*image:[ \t]*["']?(.+?)["']?[ \t]*(?:\s#.*)?$""", re.MULTILINE)
 LARGEST_SOURCE = 256 << 10
+# Variables that use each other can stand for a value of any size. Past these limits, it counts as unknown.
+MOST_TEMPLATES = 2_000
+LONGEST_RESULT = 1 << 20
 # A folder on a server with SSH, as rsync, scp, Borg, restic and duplicity write it.
 SSH_URL = re.compile(r"\b(?:rsync|scp|sftp|ssh)://(\w[\w-]*)@(\w[\w.-]*)(/[\w./-]*)?")
 SSH_PATH = re.compile(r"""(?:^|[\s"'=]|sftp:)(\w[\w-]*)@(\w[\w.-]*):(?!\d|[\w./-]*@)([~\w./-]+)""")
@@ -143,32 +147,36 @@ def compiled(text: str) -> tuple[Any, set[str]]:
     return JINJA.from_string(text).render, names
 
 
-def render(value: Any, variables: Mapping[str, Any], depth: int = 0) -> Any:
+def render(value: Any, variables: Mapping[str, Any], depth: int = 0, filled: Iterator[int] | None = None) -> Any:
     """A value with its templates filled in. Raises Unknown, but leaves unknown parts of a list or mapping unfilled."""
     if isinstance(value, Unknown) or is_encrypted(value) or depth > 20:
         raise Unknown
     if isinstance(value, list):
-        return [attempt(item, variables, depth) for item in value]
+        return [attempt(item, variables, depth, filled) for item in value]
     if isinstance(value, Mapping):
-        return {key: attempt(item, variables, depth) for key, item in value.items()}
+        return {key: attempt(item, variables, depth, filled) for key, item in value.items()}
     if not isinstance(value, str) or ("{{" not in value and "{%" not in value):
         return value
+    filled = filled or itertools.count()
+    if next(filled) > MOST_TEMPLATES:
+        raise Unknown
     try:
         template, names = compiled(str(value))
         if any(name.startswith("ansible_") or name == "hostvars" for name in names - variables.keys()):
             raise Unknown
-        result = template(**{name: render(variables[name], variables, depth + 1) for name in names & variables.keys()})
+        used = {name: render(variables[name], variables, depth + 1, filled) for name in names & variables.keys()}
+        result = template(**used)
         result = list(result) if isinstance(result, Iterator) else result
-        if any(isinstance(part, jinja2.Undefined) for part in flattened(result)):
+        if any(isinstance(part, jinja2.Undefined) for part in flattened(result)) or len(str(result)) > LONGEST_RESULT:
             raise Unknown
     except Exception as error:  # A filter or lookup that only Ansible has, or whatever the expression raises.
         raise Unknown from error
     return result
 
 
-def attempt(value: Any, variables: Mapping[str, Any], depth: int = 0) -> Any:
+def attempt(value: Any, variables: Mapping[str, Any], depth: int = 0, filled: Iterator[int] | None = None) -> Any:
     try:
-        return render(value, variables, depth)
+        return render(value, variables, depth, filled)
     except Unknown:
         return value if isinstance(value, str) else "{{ … }}"
 
@@ -609,19 +617,25 @@ class Reader:
     def record(self, task: Located, module: str, arguments: Mapping[str, Any], scope: Scope) -> None:
         """Merges what a task does for one host and item with what it does for the others."""
         place = task.place
-        blank = {"module": module, "collection": collection_of(module), "names": [], "runs": False, "arguments": {}}
+        blank = {"module": module, "collection": collection_of(module), "names": {}, "runs": False, "arguments": {}}
         blank["isInstalled"] = "collections" in scope.play or is_installed(module, scope.playbook.parent)
         record = self.tasks.setdefault((place["file"], place["line"]), place | blank)
         if name := task.get("name"):
             names = [str(attempt(name, scope.variables)), str(name)]
             names += [f"{role.name} : {name}" for role in scope.roles[-1:] for name in names]
-            record["names"] = list(dict.fromkeys(record["names"] + names))
+            record["names"] |= dict.fromkeys(names)
         if not self.is_wanted(scope) or not self.is_on_a_machine(scope):
             return
         record["runs"] = True
         for key, value in arguments.items():
-            known = record["arguments"].setdefault(key, [])
-            known += [text for text in dict.fromkeys(map(str, flattened(value))) if text not in known]
+            record["arguments"].setdefault(key, {}).update(dict.fromkeys(map(str, flattened(value))))
+
+    def recorded(self) -> list[dict[str, Any]]:
+        """The tasks, with a list in place of each mapping whose keys are an ordered set."""
+        return [
+            task | {"names": list(task["names"]), "arguments": {key: [*of] for key, of in task["arguments"].items()}}
+            for task in self.tasks.values()
+        ]
 
 
 def main() -> None:
@@ -649,7 +663,7 @@ def main() -> None:
                 "imports": sorted(reader.imports),
                 "files": sorted(map(shown, reader.files)),
                 "users": sorted(reader.users),
-                "tasks": list(reader.tasks.values()),
+                "tasks": reader.recorded(),
                 "obstacles": reader.obstacles,
                 "filters": sorted(reader.filters),
                 "images": sorted(reader.images),

@@ -12,15 +12,20 @@ package struct TextFile {
     /// Reads a file; `name` is what errors call it, by default its path.
     package init(_ path: String, name: String? = nil) throws(YAMLError) {
         self.name = name ?? path
-        guard let bytes = FileManager.default.contents(atPath: path) else {
+        do {
+            let file = try FileHandle(forReadingFrom: URL(filePath: path))
+            defer { try? file.close() }
+            // One more byte than the limit is enough to refuse the file.
+            bytes = try file.read(upToCount: YAMLLimits.bytes + 1) ?? Data()
+        } catch {
             let reason = FileManager.default.fileExists(atPath: path) ? "cannot be read" : "does not exist"
             throw YAMLError(file: self.name, line: nil, message: "this file \(reason)")
         }
-        self.bytes = bytes
     }
 
-    /// Its text; throws with the first line that is not UTF-8.
+    /// Its text; throws if it is too large, or with the first line that is not UTF-8.
     package func text() throws(YAMLError) -> String {
+        guard bytes.count <= YAMLLimits.bytes else { throw YAMLLimits.tooLarge(name) }
         guard utf16 == nil else {
             throw YAMLError(file: name, line: 1, message: "this file is UTF-16; save it as UTF-8")
         }
@@ -36,10 +41,15 @@ package struct TextFile {
     /// It is empty for a binary file.
     package var apparentText: String {
         guard utf16 != nil || !bytes.prefix(1024).contains(0) else { return "" }
-        let text =
-            utf16.flatMap { String(data: bytes, encoding: $0) } ?? String(decoding: bytes, as: UTF8.self)
+        let text = decoded
         guard text.utf8.contains(where: { $0 >= 0x80 || $0 == UInt8(ascii: "\r") }) else { return text }
         return String(text.withPlainSpaces.unicodeScalars.filter { $0 != "\u{FEFF}" && $0 != "\r" })
+    }
+
+    /// The first of the ``YAMLLimits`` that it passes, in whatever encoding it is.
+    package var yamlExcess: YAMLError? {
+        guard bytes.count <= YAMLLimits.bytes else { return YAMLLimits.tooLarge(name) }
+        return YAMLLimits.excess(in: decoded, file: name)
     }
 
     /// Why the file is not valid YAML, or not the YAML that it looks like; duplicate keys are allowed, as in Ansible.
@@ -66,6 +76,10 @@ package struct TextFile {
         } catch {
             return error
         }
+    }
+
+    private var decoded: String {
+        utf16.flatMap { String(data: bytes, encoding: $0) } ?? String(decoding: bytes, as: UTF8.self)
     }
 
     /// The file's encoding if it is UTF-16, detected by the byte order mark or by a zero byte in the first character.

@@ -19,8 +19,8 @@ package struct YAMLNode: Sendable {
     package let path: String
     let content: Content
 
-    /// The most values that a document may have once its aliases are expanded.
-    static let mostValues = 200_000
+    /// How much of a path is kept, since every value has a copy of it.
+    private static let longestPath = 300
 
     /// Reads a file; `name` is what errors call it, by default its path.
     package init(contentsOf path: String, name: String? = nil) throws(YAMLError) {
@@ -31,8 +31,7 @@ package struct YAMLNode: Sendable {
     /// Parses one document; an empty one is null.
     package init(parsing text: String, file: String) throws(YAMLError) {
         let root = try YAMLSyntax(text, file: file).document()
-        var budget = Self.mostValues
-        try self.init(root ?? Node(""), file: file, path: "", near: 1, budget: &budget)
+        try self.init(root ?? Node(""), file: file, path: "", near: 1)
     }
 
     init(file: String, line: Int, path: String, content: Content) {
@@ -42,12 +41,8 @@ package struct YAMLNode: Sendable {
         self.content = content
     }
 
-    private init(_ node: Node, file: String, path: String, near: Int, budget: inout Int) throws(YAMLError) {
+    private init(_ node: Node, file: String, path: String, near: Int) throws(YAMLError) {
         let line = node.mark?.line ?? near
-        budget -= 1
-        guard budget > 0 else {
-            throw YAMLError(file: file, line: line, message: "more than \(Self.mostValues) values")
-        }
         let content: Content
         switch node {
         case .scalar(let scalar):
@@ -55,7 +50,7 @@ package struct YAMLNode: Sendable {
         case .sequence(let items):
             var list: [YAMLNode] = []
             for item in items {
-                list.append(try YAMLNode(item, file: file, path: path, near: line, budget: &budget))
+                list.append(try YAMLNode(item, file: file, path: path, near: line))
             }
             content = .list(list)
         case .mapping(let pairs):
@@ -66,16 +61,17 @@ package struct YAMLNode: Sendable {
                 guard let name = key.scalar?.string else {
                     throw YAMLError(file: file, line: keyLine, message: "a key must be text")
                 }
-                let below = name == "<<" ? path : path.isEmpty ? name : "\(path).\(name)"
-                let child = try YAMLNode(value, file: file, path: below, near: keyLine, budget: &budget)
+                var below = name == "<<" ? path : path.isEmpty ? name : "\(path).\(name)"
+                if below.utf8.count > Self.longestPath { below = String(below.prefix(Self.longestPath)) }
+                let child = try YAMLNode(value, file: file, path: below, near: keyLine)
                 if name == "<<" {
                     for source in child.oneOrMany() { merged += try source.entries() }
                 } else {
                     own.append(.init(key: name, line: keyLine, value: child))
                 }
             }
-            for entry in merged where !own.contains(where: { $0.key == entry.key }) { own.append(entry) }
-            content = .mapping(own)
+            var taken = Set(merged.isEmpty ? [] : own.map(\.key))
+            content = .mapping(own + merged.filter { taken.insert($0.key).inserted })
         case .alias:
             throw YAMLError(file: file, line: line, message: "this alias has no anchor before it")
         }

@@ -12,13 +12,13 @@ struct YAMLSyntax {
 
     /// The document; nil if it is empty.
     func document() throws(YAMLError) -> Node? {
-        if let misleadingSpace { throw misleadingSpace }
+        if let mistake = excess ?? misleadingSpace { throw mistake }
         do { return try Yams.compose(yaml: text) } catch { throw explain(error) }
     }
 
     /// The error that `document()` throws; nil if there is none, or if it is only a duplicate key.
     var mistake: YAMLError? {
-        if let misleadingSpace { return misleadingSpace }
+        if let mistake = excess ?? misleadingSpace { return mistake }
         do { _ = try Yams.compose(yaml: text) } catch YamlError.duplicatedKeysInMapping {
             return nil
         } catch {
@@ -26,6 +26,8 @@ struct YAMLSyntax {
         }
         return nil
     }
+
+    private var excess: YAMLError? { YAMLLimits.excess(in: text, file: file) }
 
     /// The error for the first no-break space that makes the text parse differently from how it looks.
     ///
@@ -44,12 +46,11 @@ struct YAMLSyntax {
         return (culprit ?? suspects.first).map { .oddSpace(file: file, line: $0 + 1) }
     }
 
-    /// The keys and the nesting of a document, without its values; nil if it is no YAML.
+    /// The keys and the nesting of a document, without its values; nil if it is no YAML, or is past a limit.
     private static func shape(of text: String) -> [String]? {
+        guard YAMLLimits.excess(in: text, file: "") == nil else { return nil }
         var shape: [String] = []
         func add(_ node: Node?) {
-            // Aliases can make a small text stand for a document of any size.
-            guard shape.count < YAMLNode.mostValues else { return }
             shape.append(node?.mapping != nil ? "{" : node?.sequence != nil ? "[" : "")
             for item in node?.sequence ?? [] { add(item) }
             for (key, value) in node?.mapping ?? [:] {

@@ -88,7 +88,7 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
             for part, reason in skipping.parts(one.rendered).items()
             if reason
         },
-        "problems": tree.files.problems,
+        "problems": list(tree.files.problems),
         "unread": sorted(tree.unread),
         "production": sorted(production),
         "networks": sorted({*addresses, *filter(is_lan, served)}),

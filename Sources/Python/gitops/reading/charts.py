@@ -11,9 +11,9 @@ from .tree import ASIDE
 
 def applications(files: Files, url: str) -> list[Object]:
     """One for each chart that can be installed, and is no part of another. It has the chart's name as its namespace."""
-    folders = sorted(file.parent.relative_to(files.top) for file in files.top.rglob("Chart.yaml"))
+    folders = {file.parent.relative_to(files.top) for file in files.top.rglob("Chart.yaml")}
     found = []
-    for folder in folders:
+    for folder in sorted(folders):
         if ASIDE.search(str(folder / "Chart.yaml")) or any(parent in folders for parent in folder.parents):
             continue
         chart = files.first(files.top / folder / "Chart.yaml", shapes.CHART)

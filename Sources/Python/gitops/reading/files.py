@@ -4,6 +4,7 @@ from pathlib import Path
 
 from .. import documents
 from ..kube import Failure, Object
+from ..limits import Excess
 from . import shapes
 
 SUFFIXES = (".yaml", ".yml", ".json", ".jsonnet")
@@ -19,17 +20,18 @@ def manifests(folder: Path, is_recursive: bool) -> list[Path]:
 class Files:
     def __init__(self, top: Path) -> None:
         self.top = top
-        #: Each begins with a file, and most have its line.
-        self.problems: list[str] = []
+        #: The keys are in the order of their finding. Each begins with a file, and most have its line.
+        self.problems: dict[str, None] = {}
         self.unreadable: set[Path] = set()
+        #: The unreadable files that are past a limit.
+        self.excessive: set[Path] = set()
         self.known: dict[Path, list[Object]] = {}
 
     def name(self, path: Path) -> str:
         return str(path.relative_to(self.top) if path.is_relative_to(self.top) else path)
 
     def note(self, problem: str) -> None:
-        if problem not in self.problems:
-            self.problems.append(problem)
+        self.problems[problem] = None
 
     def fits(self, item: Object, shape: shapes.Shape, place: str = "") -> bool:
         if mistake := shapes.mistake(item, shape):
@@ -49,6 +51,8 @@ class Files:
             except Failure as error:
                 self.known[file] = []
                 self.note(str(error))
+                if isinstance(error, Excess):
+                    self.excessive.add(file)
             if len(self.problems) > count:
                 self.unreadable.add(file)
         return self.known[file]

@@ -9,10 +9,12 @@ from pathlib import Path
 from typing import Any
 
 from ..documents import Document, place_of
-from ..kube import Object, dig
+from ..kube import Failure, Object, dig
 from .files import Files
 
 Locate = Callable[[Any], Path | None]
+#: A matrix multiplies its parts, so a few lines can stand for any number of Applications.
+MOST_APPLICATIONS = 5_000
 
 
 def flattened(value: Any, name: str = "") -> Object:
@@ -39,12 +41,18 @@ def matches(top: Path, entries: list[Object]) -> list[Path]:
     return sorted(path for path in found(False) - found(True) if not path.name.startswith("."))
 
 
+def limited(made: Iterator[Object]) -> list[Object]:
+    if len(first := list(itertools.islice(made, MOST_APPLICATIONS + 1))) > MOST_APPLICATIONS:
+        raise Failure(f"a generator makes more than the limit of {MOST_APPLICATIONS} Applications; split it")
+    return first
+
+
 def parameters(generator: Object, locate: Locate, files: Files) -> Iterator[Object]:
     yield from map(flattened, dig(generator, "list", "elements") or [])
     if "clusters" in generator:
         yield {"name": "in-cluster", "nameNormalized": "in-cluster", "server": "https://kubernetes.default.svc"}
     if parts := dig(generator, "matrix", "generators") or (dig(generator, "merge", "generators") or [])[:1]:
-        for values in itertools.product(*(parameters(part, locate, files) for part in parts)):
+        for values in itertools.product(*(limited(parameters(part, locate, files)) for part in parts)):
             yield dict(ChainMap(*values))
     if (git := generator.get("git")) and (top := locate(git.get("repoURL"))):
         for folder in filter(Path.is_dir, matches(top, git.get("directories") or [])):
@@ -65,7 +73,7 @@ def filled(template: str, values: Object) -> str:
 def applications(item: Object, locate: Locate, files: Files) -> Iterator[Object]:
     template = json.dumps(item["spec"].get("template") or {}, default=str)
     for generator in item["spec"].get("generators") or []:
-        for values in parameters(generator, locate, files):
+        for values in limited(parameters(generator, locate, files)):
             made = Document(item | {"kind": "Application", "metadata": {}} | json.loads(filled(template, values)))
             made.place = place_of(item)
             yield made

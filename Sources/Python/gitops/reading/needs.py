@@ -57,11 +57,8 @@ def kinds(applications: list[Application]) -> list[str]:
     }
     used = {f"{item.get('apiVersion')}/{item['kind']}" for item in items if item["kind"] not in defined}
     groups = {name: name.split("/")[0] for name in used if re.fullmatch(r"[\w-]+\.[\w.-]+/\w+/\w+", name)}
-    return sorted(
-        name
-        for name, group in groups.items()
-        if not BUILT_IN.fullmatch(group) and not has_operator(group, applications)
-    )
+    known = {group for group in set(groups.values()) if BUILT_IN.fullmatch(group) or has_operator(group, applications)}
+    return sorted(name for name, group in groups.items() if group not in known)
 
 
 def items_of(value: Any) -> list[Any]:
@@ -91,6 +88,7 @@ def secrets(applications: list[Application], has_roles: bool) -> tuple[Object, O
             if name and re.fullmatch(r"[a-z0-9-]+/[a-z0-9.-]+", place := f"{namespace}/{name}"):
                 wanted[place] = sorted({*wanted.get(place, []), *map(str, keys)})
     in_vault = {}
+    is_operator_deployed = has_operator("secrets.hashicorp.com", applications)
     for namespace, item in objects(applications):
         spec = item.get("spec")
         delivered = f"{namespace}/{dig(spec, 'destination', 'name')}"
@@ -99,7 +97,7 @@ def secrets(applications: list[Application], has_roles: bool) -> tuple[Object, O
                 in_vault[f"{dig(spec, 'mount')}/{dig(spec, 'path')}"] = wanted.get(delivered) or ["value"]
             # The lab stands in for the operator, but cannot fill its templates.
             is_plain = not dig(spec, "destination", "transformation", "templates")
-            if has_operator("secrets.hashicorp.com", applications) or (has_roles and is_plain):
+            if is_operator_deployed or (has_roles and is_plain):
                 wanted.pop(delivered, None)
         elif item.get("apiVersion") == "postgresql.cnpg.io/v1":
             wanted.pop(f"{namespace}/{item['metadata']['name']}-app", None)

@@ -2,17 +2,21 @@
 
 import json
 import re
+import resource
 import shutil
+import subprocess
 import tempfile
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from .. import documents
+from .. import documents, limits
 from ..kube import Failure, Object, dig
 from ..objects import is_argo
-from ..project import run
 from . import shapes
 from .files import Files, manifests
+
+#: The limit for one run of Helm or kustomize. It is processor time, so that a busy host makes no difference.
+SECONDS = 20
 
 
 @dataclass
@@ -29,6 +33,30 @@ class Rendered:
 def is_nameless(item: Object) -> bool:
     is_object = "apiVersion" in item and "kind" in item and not is_argo(item)
     return is_object and not (dig(item, "metadata", "name") or dig(item, "metadata", "generateName"))
+
+
+def rendered_by(*command: str | Path, values: str) -> str:
+    """What Helm or kustomize prints. A template is a program, which may never end, or print without end."""
+
+    def restrict() -> None:
+        for kind, limit in ((resource.RLIMIT_CPU, SECONDS), (resource.RLIMIT_FSIZE, limits.BYTES + 1)):
+            if not 0 <= resource.getrlimit(kind)[1] < limit:
+                resource.setrlimit(kind, (limit, limit))
+
+    with tempfile.TemporaryFile() as output:
+        ended = subprocess.run(
+            command, input=values.encode(), stdout=output, stderr=subprocess.PIPE, preexec_fn=restrict
+        )
+        output.seek(0)
+        printed = output.read()
+    said = " ".join(ended.stderr.decode(errors="replace").split())[:600]
+    if len(printed) > limits.BYTES:
+        raise Failure(f"the result is larger than the limit of {limits.BYTES >> 20} MB")
+    if ended.returncode < 0 or re.search("out of memory|cannot allocate memory", said):
+        raise Failure(f"it needs more than the limit of {SECONDS} s of processor time, or of 1 GB of memory")
+    if ended.returncode:
+        raise Failure(f"{command[0]}: {said}")
+    return printed.decode(errors="replace")
 
 
 class Renderer:
@@ -53,8 +81,10 @@ class Renderer:
 
     def output_of(self, folder: Path, copy: Path, *command: str | Path, values: str = "") -> list[Object] | None:
         name = self.files.name(folder)
+        if self.into.places & self.files.excessive:
+            return None
         try:
-            output = run(*command, input=values, errors="replace")
+            output = rendered_by(*command, values=values)
             return self.files.usable(documents.parse(output, f"what {command[0]} makes of {name}"))
         except Failure as error:
             words = re.sub(r"^\w+: Error: | Use --debug flag.*", "", str(error)).replace(str(copy), name)
@@ -93,7 +123,7 @@ class Renderer:
             options = [f"--namespace={self.namespace}", *(f"--values={file}" for file in [*files, "-"])]
             values = json.dumps(next(iter(self.inline_values(helm)), {}), default=str)
             release = helm.get("releaseName") or self.name
-            objects = self.output_of(folder, copy, "helm", "template", release, copy, *options, values=values)
+            objects = self.output_of(folder, copy, "helm", "template", *options, "--", release, copy, values=values)
         if objects is None:
             # Helm's error has been noted, and most templates are no YAML.
             objects = [item for file in templates for item in Files(self.files.top).read(file)]

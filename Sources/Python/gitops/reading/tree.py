@@ -1,13 +1,15 @@
 """Follows Applications from the roots to what they deploy."""
 
+import functools
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from .. import limits
 from ..documents import place_of
-from ..kube import Object, dig, mappings
+from ..kube import Failure, Object, dig, mappings
 from ..objects import argo_objects, is_argo
 from ..project import ARGO, Remote
 from . import generators, shapes, skipping
@@ -15,6 +17,8 @@ from .files import Files, manifests
 from .render import Rendered, Renderer
 
 ASIDE = re.compile(r"(^|/)(\.|(clones|drills|tests?|docs?|examples?|_?archived?|deprecated|disabled)/)")
+#: How many Applications may be between a root and what it deploys.
+DEEPEST = 20
 
 
 @dataclass
@@ -58,6 +62,14 @@ class Repositories:
         return self.top if folder == "." else self.top / "clones" / Path(folder).name
 
 
+@functools.cache
+def folders_by_lower_case(top: Path) -> dict[str, list[str]]:
+    found: dict[str, list[str]] = {}
+    for name in (str(one.relative_to(top)) for one in top.rglob("*/") if one.is_dir()):
+        found.setdefault(name.lower(), []).append(name)
+    return found
+
+
 class Tree:
     def __init__(self, repositories: Repositories) -> None:
         self.repositories, self.files = repositories, Files(repositories.top)
@@ -77,8 +89,8 @@ class Tree:
         elif path is not None and (folder := (top / path.lstrip("/")).resolve()).is_dir():
             renderer.render(folder, source)
         elif path is not None and top.is_dir() and "{{" not in path:
-            there = [str(one.relative_to(top)) for one in top.rglob("*/") if one.is_dir()]
-            hint = "".join(f"; did you mean {one}?" for one in there if one.lower() == path.lower().strip("./"))
+            similar = folders_by_lower_case(top).get(path.lower().strip("./"), [])
+            hint = "".join(f"; did you mean {one}?" for one in similar)
             self.files.note(f"{found.place}: the path {path} of {found.name} is no folder of its repository{hint}")
 
     def application(self, item: Object, place: str) -> Application:
@@ -112,20 +124,29 @@ class Tree:
                 if self.files.fits(item, shapes.of(item), place):
                     yield item, place
 
-    def follow(self, items: list[Object], found: dict[str, Application]) -> dict[str, Application]:
+    def generated(self, item: Object, place: str) -> list[Object]:
+        try:
+            return list(generators.applications(item, self.repositories.locate, self.files))
+        except Failure as error:
+            self.files.note(f"{place}: {error}")
+            return []
+
+    def follow(self, items: list[Object], found: dict[str, Application], depth: int = 0) -> dict[str, Application]:
         for item, place in self.argo_objects(items):
             name = item["metadata"]["name"]
-            if item["kind"] == "ApplicationSet":
-                made = list(generators.applications(item, self.repositories.locate, self.files))
+            if depth == DEEPEST:
+                self.files.note(f"{place}: Applications are nested deeper than the limit of {DEEPEST} levels")
+            elif item["kind"] == "ApplicationSet":
+                made = self.generated(item, place)
                 if not made or any("{{" in str(dig(one, "metadata", "name")) for one in made):
                     self.unread.add(name)
-                self.follow(made, found)
+                self.follow(made, found, depth + 1)
             elif item["kind"] == "Application" and name in found:
                 self.note_same_name(found[name], self.application(item, place))
             elif item["kind"] == "Application" and "{{" not in name:
                 found[name] = one = self.application(item, place)
                 if not one.skipped:
-                    self.follow(one.rendered.objects + one.rendered.values, found)
+                    self.follow(one.rendered.objects + one.rendered.values, found, depth + 1)
         return found
 
     def note_same_name(self, first: Application, second: Application) -> None:
@@ -140,7 +161,8 @@ class Tree:
         for file in manifests(top, is_recursive=True):
             if ASIDE.search(str(file.relative_to(top))):
                 continue
-            text = file.read_bytes().replace(b"\0", b"")
+            with file.open("rb") as opened:
+                text = opened.read(min(file.stat().st_size, limits.BYTES)).replace(b"\0", b"")
             if not re.search(rb"kind\W*Application|repoURL", text) or (
                 file.suffix == ".json" and b"argoproj" not in text
             ):
@@ -160,11 +182,11 @@ class Tree:
         reach = {root: self.follow(self.objects_of(root), {}) for root in dict.fromkeys(self.candidates())}
         chosen: list[Path] = []
         others, reached = [], dict[str, Application]()
+        deployed: set[Path] = set()
         for root in sorted(reach, key=lambda root: -len(reach[root])):
-            is_deployed = any(root in one.rendered.places for one in reached.values() if not one.skipped)
             for name in reach[root].keys() & reached.keys():
                 self.note_same_name(reached[name], reach[root][name])
-            if is_deployed or reach[root].keys() <= reached.keys():
+            if root in deployed or reach[root].keys() <= reached.keys():
                 continue
             # Beside an app of apps, a single Application that nothing names has usually been switched off.
             is_stray = chosen and len(reach[chosen[0]]) > 1 == len(reach[root]) and root.parent != chosen[0].parent
@@ -173,11 +195,13 @@ class Tree:
             else:
                 chosen.append(root)
                 reached |= reach[root]
-        broken = [root for root in reach if root in self.files.unreadable]
-        return sorted({self.folder_for(root, chosen + broken) for root in chosen}), others
+                deployed.update(*(one.rendered.places for one in reach[root].values() if not one.skipped))
+        known = {*chosen, *(root for root in reach if root in self.files.unreadable)}
+        merged = {file for folder in {root.parent for root in chosen} for file in self.only_roots(folder, known)}
+        return sorted({root.parent if root in merged else root for root in chosen}), others
 
-    def folder_for(self, root: Path, chosen: list[Path]) -> Path:
-        """A folder with nothing but roots stands for them, so that a new or repaired file in it is deployed too."""
-        files = manifests(root.parent, is_recursive=False)
-        is_plain = all(file in chosen and all(map(is_argo, self.files.read(file))) for file in files)
-        return root.parent if root in files and len(files) > 1 and is_plain else root
+    def only_roots(self, folder: Path, roots: set[Path]) -> list[Path]:
+        """Its files, if all are roots. It then stands for them, so that a new or repaired file is deployed too."""
+        files = manifests(folder, is_recursive=False)
+        is_plain = all(file in roots and all(map(is_argo, self.files.read(file))) for file in files)
+        return files if len(files) > 1 and is_plain else []
