@@ -125,15 +125,20 @@ package struct Block: Sendable, Hashable {
     }
 
     /// A range of the block's lines, counted from 0, as a new block.
-    func part(_ lines: ClosedRange<Int>) -> Block {
-        func text(_ all: String) -> String {
-            all.lines.dropFirst(lines.lowerBound).prefix(lines.count).map { $0 + "\n" }.joined()
+    func part(_ lines: ClosedRange<Int>) -> Block { parts()(lines) }
+
+    /// Returns ``part(_:)`` as a function that does not read the whole block again for each part.
+    func parts() -> (ClosedRange<Int>) -> Block {
+        let parsed = ShellScript(script)
+        let parsedAsWritten = written.map { ShellScript($0) }
+        return { lines in
+            let before = parsedAsWritten?.text(ofLines: lines)
+            let now = parsed.text(ofLines: lines)
+            return Block(
+                file: file, language: language, script: now, firstLine: firstLine + lines.lowerBound,
+                lastLine: firstLine + lines.upperBound, written: before == now ? nil : before,
+                settled: settled)
         }
-        let before = written.map(text)
-        let now = text(script)
-        return Block(
-            file: file, language: language, script: now, firstLine: firstLine + lines.lowerBound,
-            lastLine: firstLine + lines.upperBound, written: before == now ? nil : before, settled: settled)
     }
 
     /// The block's lines from `offset` on, counted from 0; nil if they have no command.

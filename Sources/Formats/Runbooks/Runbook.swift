@@ -106,7 +106,8 @@ package struct Runbook: Sendable {
 
     /// All sections with this title; white space is normalised before the comparison.
     package func sections(titled title: String) -> [Section] {
-        let title = title.whitespaceNormalised
-        return sections.filter { $0.title == title }
+        (builder.outline.titled[title.whitespaceNormalised] ?? []).filter { $0.level != nil }.flatMap {
+            sections.on($0.line...$0.line, by: \.line)
+        }
     }
 }

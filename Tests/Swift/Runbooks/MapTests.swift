@@ -86,8 +86,9 @@ import Testing
             }
                 == ["M.md:1: column \"drill\" is written more than once"])
         #expect(errors("| profile | drill |\n|---|---|\n").count == 9)
-        #expect(errors("# Nothing\n").first?.hasPrefix("M.md: has no table with a column \"drill\"") == true)
-        #expect(errors("").first?.hasPrefix("M.md: has no table with a column \"drill\"") == true)
+        #expect(
+            errors("# Nothing\n").first?.hasPrefix("M.md:1: has no table with a column \"drill\"") == true)
+        #expect(errors("").first?.hasPrefix("M.md:1: has no table with a column \"drill\"") == true)
     }
 
     @Test func aSecondRowForTheSameDrillIsRefused() {

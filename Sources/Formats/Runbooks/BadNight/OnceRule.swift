@@ -18,19 +18,20 @@ extension OnceRule {
     /// heading also gets the text below it.
     init?(of entry: StepPlan.Entry, among entries: [StepPlan.Entry], in outline: Outline, rules: RuleBook) {
         guard let reason = entry.rule.once,
-            let subject = rules.placed.last(where: { $0.rule.once == reason && $0.lines.contains(entry.line) }
-            )
+            let subject = rules.placed.on(0...entry.line, by: \.lines.lowerBound).last(where: {
+                $0.rule.once == reason && $0.lines.contains(entry.line)
+            })
         else { return nil }
         func end(of step: Step) -> Int {
             let item = outline.prose.on(step.line...step.line, by: \.line).first
             return max(item?.lines.upperBound ?? step.line, step.block?.lastLine ?? 0)
         }
         let start = min(subject.lines.lowerBound, entry.step.line)
-        let headings = outline.headings.map(\.line)
-        let afterPrevious = entries.last { $0.step.position < start }.map { end(of: $0.step) + 1 } ?? 0
-        let first = min(start, max(afterPrevious, headings.last { $0 <= start } ?? 0))
-        let nextHeading = headings.first { $0 > entry.line } ?? .max
-        let isLast = entries.last { $0.line < nextHeading }?.line == entry.line
+        let afterPrevious =
+            entries.on(0...start - 1, by: \.step.position).last.map { end(of: $0.step) + 1 } ?? 0
+        let first = min(start, max(afterPrevious, outline.headings.on(0...start, by: \.line).last?.line ?? 0))
+        let nextHeading = outline.headings.on(entry.line + 1...Int.max, by: \.line).first?.line ?? .max
+        let isLast = entries.on(0...nextHeading - 1, by: \.step.position).last?.line == entry.line
         let lines = first...(isLast ? nextHeading - 1 : end(of: entry.step))
         let prose =
             outline.prose.on(lines, by: \.line).map(\.text)

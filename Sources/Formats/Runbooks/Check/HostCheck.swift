@@ -2,6 +2,8 @@
 struct HostCheck {
     /// The values that loops and assignments have given each variable, with their lines.
     private var variables: [String: [(text: String, line: Int)]] = [:]
+    /// How many values of one variable are followed.
+    private static let mostValues = 256
 
     /// The hosts that a block would reach, each with the line where its name is written.
     mutating func hosts(in block: Block) -> [(host: String, line: Int)] {
@@ -30,7 +32,11 @@ struct HostCheck {
             $0.range.lowerBound < $1.range.lowerBound
         }) {
             let words = values.has(anyOf: ["$(", "`"]) ? [] : values.split { " \n\"'()".contains($0) }
-            variables[name] = words.flatMap { resolved(String($0), line: line(range)) }
+            // Each value once, since `a="$a $a"` would double them.
+            var seen: Set<String> = []
+            variables[name] = words.flatMap { resolved(String($0), line: line(range)) }.filter {
+                seen.count < Self.mostValues && seen.insert($0.text).inserted
+            }
             found += words.flatMap {
                 Self.hosts(inWord: $0.description.withoutUser) + Self.hosts(inWord: String($0))
             }

@@ -19,10 +19,7 @@ package struct LintScript: Sendable, Hashable {
             text += lines.map { $0 + "\n" }.joined()
             origins += lines.indices.map { block.firstLine + $0 }
             sourcesFiles =
-                sourcesFiles
-                || ShellScript(block.script).commands.contains {
-                    ["source", ".", "eval"].contains($0.words.first?.text)
-                }
+                sourcesFiles || !ShellScript(block.script).programs.isDisjoint(with: ["source", ".", "eval"])
         }
     }
 

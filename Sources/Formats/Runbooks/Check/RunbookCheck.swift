@@ -86,16 +86,18 @@ private struct Checker {
     /// The headings that the map's rows drill, and findings for the rows that have no section.
     func plays() -> (plays: [Play], missing: [SectionFinding]) {
         var plays: [Play] = []
+        var indices: [[Int]: Int] = [:]
         var missing: [SectionFinding] = []
         for row in map ?? [] where chosen == nil || chosen?[row.drill] != nil {
             guard row.section != Runbook.noSection else { continue }
             let found = candidates(for: row)
             if found.isEmpty { missing.append(self.missing(row)) }
             for play in found {
-                if let same = plays.firstIndex(where: { $0.labels.map(\.line) == play.labels.map(\.line) }) {
+                if let same = indices[play.labels.map(\.line)] {
                     plays[same].rows.append(row)
                     plays[same].findings += play.findings
                 } else {
+                    indices[play.labels.map(\.line)] = plays.count
                     plays.append(play)
                 }
             }
@@ -199,7 +201,10 @@ private struct Checker {
         let wording = builder.rules.wording
         let notes = labels.compactMap { label -> RunbookFinding? in
             let prose = builder.outline.prose.on(label.lines, by: \.line).filter { !$0.isTable }.prefix(40)
-            let texts = prose.map { one in one.code.reduce(one.text) { $0.replacing($1, with: "") } }
+            // Only the beginning of the prose is looked at.
+            let texts = prose.map { one in
+                one.code.prefix(100).reduce(String(one.text.prefix(4_000))) { $0.replacing($1, with: "") }
+            }
             guard let first = prose.first, !wording.understands(texts.joined(separator: " ")) else {
                 return nil
             }
@@ -233,7 +238,7 @@ private struct Checker {
         for index in findings.indices where findings[index].kind == .placeholder && !bound.isEmpty {
             findings[index].message += " (these have one: \(bound))"
         }
-        if let known = map?.flatMap(\.cases) {
+        if !named.isEmpty, let known = map?.flatMap(\.cases) {
             findings += named.filter { !known.contains($0.name) }.map { name, line in
                 RunbookFinding(
                     .undrillable, .setting, line: line,

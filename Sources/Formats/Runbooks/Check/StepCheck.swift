@@ -12,12 +12,15 @@ struct StepCheck {
     private var hasSourced = false
     /// Whether the block that is being checked has been reported as one for a machine.
     private var isMisplaced = false
+    /// Whether `DOCKER_HOST` points the operator's `docker` to a remote engine.
+    private let hasEngine: Bool
     private var hostCheck = HostCheck()
     private var pathCheck: PathCheck
 
     init(section: Section, profile: CheckedProfile) {
         self.section = section
         self.profile = profile
+        hasEngine = profile.variables.contains("DOCKER_HOST") || section.source.has("DOCKER_HOST")
         pathCheck = PathCheck(profile: profile)
         let played = Set(profile.playedItems.map(\.whitespaceNormalised))
         if profile.hasBase { findings += OwnersLines.values(for: section).map(\.finding) }
@@ -74,10 +77,15 @@ struct StepCheck {
         isMisplaced = !isOnMachine && !isLogin && checkPlace(of: block, script: script)
         // One path is enough to show that a block is in the wrong place.
         var checksPaths = !isOnMachine && !isMisplaced && !isLogin
+        let continuations = checkCharacters(of: script, firstLine: block.firstLine)
+        let looks = lines.map { (isPrompt: Prompt($0) != nil, isCrontab: Vocabulary.isCrontab($0)) }
         for command in script.commands {
             let offset = script.line(at: command.range.lowerBound)
             let line = block.firstLine + offset
-            guard checkIsShell(lines[offset], command: command, line: line) else { continue }
+            // A prompt has its own finding.
+            guard !looks[offset].isPrompt, !continuations.contains(line),
+                checkIsShell(lines[offset], isCrontab: looks[offset].isCrontab, command: command, line: line)
+            else { continue }
             let calls = Call.all(in: command)
             for call in calls {
                 checkProgram(call, line: line, isOnMachine: isOnMachine || call.place == .host)
@@ -116,12 +124,33 @@ struct StepCheck {
         hasMoved = hasMoved || !isOnMachine && makesFiles
     }
 
+    /// Reports mistyped characters and too deep a nesting; returns the lines that were meant to continue the one before.
+    private mutating func checkCharacters(of script: ShellScript, firstLine: Int) -> Set<Int> {
+        if let offset = script.tooDeep {
+            report(
+                .syntax, firstLine + script.line(at: offset),
+                "this command is nested deeper than the limit of \(ShellScanner.deepest) levels; split it")
+        }
+        var continuations: Set<Int> = []
+        for (line, all) in Dictionary(
+            grouping: script.mistypings, by: { firstLine + script.line(at: $0.offset) })
+        {
+            for same in Dictionary(grouping: all, by: \.kind).values {
+                let one = same.first { !$0.isHarmless } ?? same[0]
+                report(.syntax, line, one.message, weight: one.isHarmless ? .note : .undrillable)
+                if one.kind == .spaceAfterBackslash { continuations.insert(line + 1) }
+            }
+        }
+        return continuations
+    }
+
     /// Whether a line is meant for a shell at all; reports it if not.
-    private mutating func checkIsShell(_ text: String, command: ShellScript.Command, line: Int) -> Bool {
-        // A prompt has its own finding.
-        guard Prompt(text) == nil else { return false }
+    private mutating func checkIsShell(
+        _ text: String, isCrontab: Bool, command: ShellScript.Command, line: Int
+    )
+        -> Bool
+    {
         let first = command.words.first?.text ?? ""
-        let isCrontab = Vocabulary.isCrontab(text)
         let isPasted =
             command.isAlone
             && (first.count > 1 && first.hasSuffix(":")
@@ -355,7 +384,7 @@ struct StepCheck {
                 suggest: never)
         }
         if command.isLoopCondition, words == ["true"] || words == [":"],
-            !script.commands.contains(where: { ["break", "exit", "return"].contains($0.words.first?.text) })
+            script.programs.isDisjoint(with: ["break", "exit", "return"])
         {
             report(
                 .endless, line, "this loop never ends; give it a `break`, or set `run: never`", suggest: never
@@ -364,9 +393,7 @@ struct StepCheck {
         guard step.watch == nil else { return }
         let watch = RunbookFinding.Suggestion.setting("watch", "10s")
         if command.backgroundEnd != nil {
-            guard !script.commands.contains(where: { ["wait", "kill"].contains($0.words.first?.text) }) else {
-                return
-            }
+            guard script.programs.isDisjoint(with: ["wait", "kill"]) else { return }
             report(
                 .background, line,
                 "\(text) keeps running after its block, which fails the step; set `watch` to let it run until the section ends",
@@ -374,11 +401,6 @@ struct StepCheck {
         } else if calls.contains(where: { $0.neverEnds || $0.forwardsPort }) {
             report(.endless, line, "\(text) never ends; set `watch` to limit its time", suggest: watch)
         }
-    }
-
-    /// Whether `DOCKER_HOST` points the operator's `docker` to a remote engine.
-    private var hasEngine: Bool {
-        profile.variables.contains("DOCKER_HOST") || section.source.has("DOCKER_HOST")
     }
 
     /// Whether a recent line already has a finding about where commands run, so that this line needs none.

@@ -13,11 +13,11 @@ package struct RecoveryBudget: Sendable, Hashable {
         self.seconds = seconds
     }
 
-    /// Converts a number and a unit, separated by a space, to seconds.
+    /// Converts a number and a unit, separated by a space, to seconds; a huge number would overflow later.
     static func seconds(_ text: String) -> Double? {
         let parts = text.split(separator: " ")
         let digits = parts.first?.utf8.allSatisfy { "0123456789.".utf8.contains($0) }
-        guard parts.count == 2, digits == true, let number = Double(parts[0]), number.isFinite else {
+        guard parts.count == 2, digits == true, let number = Double(parts[0]), number < 1e9 else {
             return nil
         }
         switch parts[1] {

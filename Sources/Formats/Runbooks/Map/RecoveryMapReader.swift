@@ -14,6 +14,9 @@ struct RecoveryMapReader {
         case until = "waived until"
     }
 
+    /// A row with a wrong title is compared with each heading, and with each other row.
+    private static let mostRows = 1_000
+
     private let name: String
     private let document: MarkdownDocument
     private var problems: [RunbookProblem] = []
@@ -39,7 +42,12 @@ struct RecoveryMapReader {
         }
         if tables == 0 {
             let columns = Column.allCases.map(\.rawValue).joined(separator: ", ")
-            throw RunbookError(file: name, "has no table with a column \"drill\"; its columns are \(columns)")
+            throw RunbookError(
+                file: name, line: 1, "has no table with a column \"drill\"; its columns are \(columns)")
+        }
+        let lines = (rows.map(\.line) + waivers.map(\.line)).sorted()
+        if let line = lines.dropFirst(Self.mostRows).first {
+            report(line, "the map has more than the limit of \(Self.mostRows) rows and waivers; remove some")
         }
         reportDuplicates(rows, waivers)
         guard problems.isEmpty else {
@@ -108,12 +116,13 @@ struct RecoveryMapReader {
         _ text: String, _ separator: Character, _ what: String, _ line: Int
     ) -> [String] {
         var parts: [String] = []
+        var seen: Set<String> = []
         let written = text.split(separator: separator).map(\.whitespaceNormalised).filter { !$0.isEmpty }
         if written.isEmpty, !text.isEmpty {
             report(line, "\"\(text)\" contains only separators and no \(what); write at least one")
         }
         for part in written {
-            if parts.contains(part) {
+            if !seen.insert(part).inserted {
                 report(line, "\(what) \"\(part)\" is written more than once; keep one")
             } else {
                 parts.append(part)

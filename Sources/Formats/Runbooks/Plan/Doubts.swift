@@ -11,13 +11,14 @@ struct Doubts {
         self.entries = entries.filter { $0.step.block != nil }
         self.rules = rules
         let headings = outline.headings
+        let parents = outline.parents
         var labelled: [Cue: Set<[Int]>] = [:]
         for remark in remarks {
             let blocks = self.entries.on(remark.subject, by: \.step.position)
             // Labels belong to the same choice only if they are of the same kind and under the same heading.
             let above = headings.partitionPoint { $0.line >= remark.line }
             let level = headings[above...].first.flatMap { $0.line == remark.line ? $0.level : nil }
-            let parent = headings[..<above].last { $0.level ?? 0 < level ?? .max }
+            let parent = level == nil ? headings[..<above].last : parents[remark.line]
             let repeated = [Cue.variant, .option].filter { cue in
                 remark.cues.has(cue) && remark.position != .apart && !blocks.isEmpty
                     && !labelled[cue, default: []].insert([parent?.line ?? 0, level ?? 0]).inserted
@@ -25,7 +26,7 @@ struct Doubts {
             ask(remark, about: blocks, repeating: repeated)
             guard remark.isOnlyCondition, remark.position != .apart else { continue }
             // Before the first step, a condition says when the whole section is needed.
-            let start = (level == nil ? headings[..<above].last : parent)?.line ?? 0
+            let start = parent?.line ?? 0
             let follows = !self.entries.on(start...remark.line, by: \.step.position).isEmpty
             askAboutCondition(remark, of: blocks, afterAStep: follows)
         }
@@ -82,13 +83,14 @@ struct Doubts {
         _ remark: Remark, of blocks: ArraySlice<StepPlan.Entry>, afterAStep: Bool
     ) {
         let open = blocks.filter { !$0.rule.decides && !$0.isMarked }
-        let changing = open.filter { afterAStep && Self.changesUntested($0.step.block?.script ?? "") }
+        let changing = Set(
+            open.filter { afterAStep && Self.changesUntested($0.step.block?.script ?? "") }.map(\.line))
         guard remark.position != .title else {
             if !changing.isEmpty { report(remark, about: .heading, at: remark.line) }
             return
         }
         for entry in open {
-            let matters = changing.contains { $0.line == entry.line }
+            let matters = changing.contains(entry.line)
             report(remark, about: .block, at: entry.line, weight: matters ? .undrillable : .note)
         }
     }
@@ -116,10 +118,12 @@ struct Doubts {
         guard let block = entry.step.block, !entry.comments.isEmpty else { return }
         let first = Statement.all(in: block.script, firstLine: block.firstLine).first?.lines.lowerBound
         let variants = entry.comments.filter { $0.cues.has(.variant) && $0.position == .comment }
+        let laterVariants = Set(variants.dropFirst().map(\.line))
+        let part = block.parts()
         for remark in entry.comments {
             let command = remark.subject.lowerBound
             guard !rules.rule(forCommandAt: command).decides else { continue }
-            let isSecondVariant = variants.dropFirst().contains { $0.line == remark.line }
+            let isSecondVariant = laterVariants.contains(remark.line)
             func ask(_ kind: RunbookFinding.Kind, by cue: Cue) {
                 let weight = entry.rule.weight(ofDoubt: usualWeight(isCertain: remark.isCertain(cue)))
                 report(kind, remark.text, line: remark.line, weight: weight, about: .command, at: command)
@@ -132,7 +136,7 @@ struct Doubts {
                 ask(.alternative, by: .alternative)
             } else if remark.isOnlyCondition, remark.position == .comment {
                 let lines = command - block.firstLine...remark.subject.upperBound - block.firstLine
-                if Self.changesUntested(block.part(lines).script) {
+                if Self.changesUntested(part(lines).script) {
                     report(remark, about: .command, at: command)
                 }
             }

@@ -8,6 +8,9 @@ struct LoginTracker {
         let disconnects: Bool
     }
 
+    /// How many programs one block may open; the rest of the block is read again after each.
+    private static let mostPrograms = 50
+
     private(set) var steps: [Step] = []
     private(set) var findings: [RunbookFinding] = []
     private let setting: ValueSetting
@@ -54,8 +57,16 @@ struct LoginTracker {
         entry.rule.on = entry.rule.on ?? machine(namedBefore: entry, written)
         if entry.rule.on != nil, entry.rule.on != place { endSession() }
         var rest: Block? = setting.applied(to: written)
+        var programs = 0
         while let block = rest {
             if session != nil {
+                programs += 1
+                guard programs <= Self.mostPrograms else {
+                    return findings.append(
+                        RunbookFinding(
+                            .refused, .needsPerson, line: block.firstLine,
+                            "this block opens more than the limit of \(Self.mostPrograms) prompts; split it"))
+                }
                 guard let offset = session?.take(block, of: entry, operatorHosts: operatorHosts) else {
                     return
                 }
@@ -108,14 +119,15 @@ struct LoginTracker {
         }.first
         let all = first.lines.lowerBound...script.statements.map(\.lines.upperBound).reduce(0, max)
         let before = script.statements.prefix { $0.commands != opener?.statement.commands }
+        let cut = block.parts()
         for part in parts(before, of: script, block: block, entry: entry) {
             var step = entry.step
             // ssh exits with 255 when the machine goes down during the session.
             if part.disconnects { step.expectedExits.insert(255) }
-            add(step, block: part.lines == all ? block : block.part(part.lines), logins: part.logins)
+            add(step, block: part.lines == all ? block : cut(part.lines), logins: part.logins)
         }
         guard let (statement, program) = opener else { return nil }
-        let opening = block.part(statement.lines)
+        let opening = cut(statement.lines)
         var step = entry.step
         step.logins = shell(for: entry.prompts[opening.firstLine], line: opening.firstLine, block: block)
         doubts.typed(

@@ -17,7 +17,7 @@ extension Outline {
     /// The labels with exactly this title, or else those with the same ``bare(_:)`` title; headings are preferred.
     func labels(titled title: String) -> [Label] {
         let bare = Self.bare(title)
-        let exact = labels.filter { $0.title == title }
+        let exact = titled[title] ?? []
         let found = exact.isEmpty && !bare.isEmpty ? labels.filter { Self.bare($0.title) == bare } : exact
         return found.contains { $0.level != nil } ? found.filter { $0.level != nil } : found
     }
@@ -54,7 +54,7 @@ extension Outline {
         }
         switch subject {
         case .heading:
-            let exact = labels.filter { $0.title == text }
+            let exact = titled[text] ?? []
             return (exact.isEmpty ? labels.filter { has($0.title) } : exact).map(\.lines)
         case .prose:
             let shown = text.filter { !"`*".contains($0) }

@@ -60,10 +60,11 @@ struct ParallelWays {
     private mutating func compareCommands(of block: Block) {
         let script = ShellScript(block.script)
         let comments = Set(script.comments.map { script.line(at: $0.lowerBound) })
+        let part = block.parts()
         let commands = script.statements.filter {
             (comments.contains($0.lines.lowerBound - 1) || comments.contains($0.lines.upperBound))
                 && !rules.rule(forCommandAt: block.firstLine + $0.lines.lowerBound).decides
-                && !CommandEffect.all(in: block.part($0.lines).script, typedAt: []).isEmpty
+                && !CommandEffect.all(in: part($0.lines).script, typedAt: []).isEmpty
         }.map { statement in
             let words = script.commands[statement.commands].flatMap { $0.assignments + $0.words }
                 .flatMap { $0.text.split { " =".contains($0) }.map(String.init) }

@@ -107,6 +107,7 @@ struct PlaceDoubts {
 extension StepPlan.Entry {
     /// The last comment and the last prose that say where a line is typed.
     fileprivate func remarks(aboutPlaceOf line: Int) -> [Remark] {
-        [comments.last { $0.namesPlace && $0.reach.contains(line) }, place].compactMap(\.self)
+        let begun = commentsOnPlaces.partitionPoint { $0.reach.lowerBound > line }
+        return [commentsOnPlaces[..<begun].last, place].compactMap(\.self)
     }
 }

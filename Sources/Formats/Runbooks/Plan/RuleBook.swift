@@ -16,6 +16,8 @@ struct RuleBook: Sendable {
     private(set) var placed: [Placed] = []
     /// Mistakes in `drillctl:` comments; like other mistakes in the text, they affect only their own section.
     private(set) var findings: [RunbookFinding] = []
+    /// The kinds of findings that the rules accept, by line.
+    private(set) var accepted: [Int: Set<RunbookFinding.Kind>] = [:]
     private var parts: [Int: StepRule] = [:]
     private var commands: [Int: StepRule] = [:]
 
@@ -45,6 +47,7 @@ struct RuleBook: Sendable {
         guard problems.isEmpty || settings.isBorrowed else { throw RunbookError(problems) }
         for one in placed.sorted(by: { $0.lines.count > $1.lines.count }) {
             for line in one.lines {
+                if !one.rule.accept.isEmpty { accepted[line, default: []].formUnion(one.rule.accept) }
                 if one.subject == .command {
                     commands[line] = commands[line, default: StepRule()].overridden(by: one.rule)
                 } else {
@@ -61,13 +64,6 @@ struct RuleBook: Sendable {
     /// The rule for a line of a block, including rules about that single command.
     func rule(forCommandAt line: Int) -> StepRule {
         rule(at: line).overridden(by: commands[line] ?? StepRule())
-    }
-
-    /// The kinds of findings that the rules accept, by line.
-    var accepted: [Int: Set<RunbookFinding.Kind>] {
-        placed.filter { !$0.rule.accept.isEmpty }.reduce(into: [:]) { all, one in
-            for line in one.lines { all[line, default: []].formUnion(one.rule.accept) }
-        }
     }
 
     /// The settings that affect some lines, in canonical form; empty if there are none.

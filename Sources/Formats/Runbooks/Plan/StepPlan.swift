@@ -12,6 +12,8 @@ struct StepPlan: Sendable {
         var isQueries = false
         /// The comments in the block that have cues.
         var comments: [Remark] = []
+        /// Those of them that name a place, by the first line that they reach.
+        var commentsOnPlaces: [Remark] = []
         /// The last title or paragraph that says where this step is typed, such as "On the master node:".
         var place: Remark?
 
@@ -44,7 +46,7 @@ struct StepPlan: Sendable {
         entries.sort { $0.step.position < $1.step.position }
         placeOnceRules()
         let remarks = Remark.all(in: outline, wording: rules.wording)
-        for remark in remarks { notePlace(of: remark) }
+        notePlaces(of: remarks)
         findings += Doubts(about: entries, remarks: remarks, in: outline, rules: rules).findings
         noteParallelWays()
         findings += outline.preformatted.map {
@@ -79,7 +81,8 @@ struct StepPlan: Sendable {
     }
 
     private mutating func placeOnceRules() {
-        for (index, entry) in entries.enumerated() {
+        for index in entries.indices {
+            let entry = entries[index]
             guard let once = OnceRule(of: entry, among: entries, in: outline, rules: rules) else { continue }
             entries[index].step.once = once
             if once.warning == nil { report(.note, .setting, entry.step.line, OnceRule.lackOfWarning) }
@@ -281,13 +284,21 @@ struct StepPlan: Sendable {
         }
     }
 
-    /// Attaches a remark that names a place to the entries it applies to; a mere mention does not replace such a remark.
-    private mutating func notePlace(of remark: Remark) {
-        let isMention = !remark.namesPlace && remark.cues.has(.mention) && remark.position != .apart
-        guard remark.namesPlace || isMention else { return }
-        for index in entries.on(isMention ? remark.subject : remark.reach, by: \.step.position).indices
-        where !isMention || !entries[index].isMarked && entries[index].place?.namesPlace != true {
-            entries[index].place = remark
+    /// Gives each entry the last remark that names its place, or else the last one that mentions a place.
+    private mutating func notePlaces(of remarks: [Remark]) {
+        for remark in remarks
+        where !remark.namesPlace && remark.cues.has(.mention) && remark.position != .apart {
+            for index in entries.on(remark.subject, by: \.step.position).indices
+            where !entries[index].isMarked {
+                entries[index].place = remark
+            }
+        }
+        // From the last remark to the first, so that each entry is visited once.
+        var placed = RangeSet<Int>()
+        for remark in remarks.reversed() where remark.namesPlace {
+            let reach = entries.on(remark.reach, by: \.step.position).indices
+            for index in RangeSet(reach).subtracting(placed).ranges.joined() { entries[index].place = remark }
+            placed.insert(contentsOf: reach)
         }
     }
 
@@ -317,7 +328,7 @@ struct StepPlan: Sendable {
             }
         } else if isDescription(prose) {
             return
-        } else if let command = commands.first ?? typed.first(where: { isAnnounced($0, in: prose) }),
+        } else if let command = commands.first ?? announcedCommand(among: typed, in: prose),
             !(prose.isMarked && hasBlock)
         {
             let isMention = hasBlock || rule.manual != nil || rules.wording.cues(in: prose.text).has(.warning)
@@ -350,13 +361,14 @@ struct StepPlan: Sendable {
         return cues.has(.byHand) && !prose.text.hasSuffix(":")
     }
 
-    /// Whether a text in backquotes is a command of an unknown program, by its options or by the words before it.
-    private func isAnnounced(_ code: String, in prose: Prose) -> Bool {
-        guard Vocabulary.mayBeCommand(code), let start = prose.text.firstRange(of: code)?.lowerBound else {
-            return false
+    /// The first text in backquotes that is a command of an unknown program, by its options or by the words before it.
+    private func announcedCommand(among texts: [String], in prose: Prose) -> String? {
+        // Each is searched in the whole paragraph, which may have thousands of them.
+        texts.filter(Vocabulary.mayBeCommand).prefix(100).first { code in
+            guard let above = prose.text.text(before: code) else { return false }
+            let before = above.suffix(200).replacing("<code>", with: "").split(separator: " ").suffix(2)
+            return code.has(" -") || rules.wording.cues(in: before.joined(separator: " ")).has(.command)
         }
-        let before = prose.text[..<start].replacing("<code>", with: "").split(separator: " ").suffix(2)
-        return code.has(" -") || rules.wording.cues(in: before.joined(separator: " ")).has(.command)
     }
 
     private mutating func planItemsWithoutBlocks(manual: [RuleBook.Placed]) {
@@ -405,6 +417,10 @@ struct StepPlan: Sendable {
             block: block, expectedExits: item.expectedExits, manual: rule.manual,
             watch: rule.watch ?? rules.settings.watchTime)
         let comments = block.map { Remark.comments(in: $0, wording: rules.wording) } ?? []
-        entries.append(Entry(step: step, rule: rule, prompts: prompts, line: line, comments: comments))
+        let onPlaces = comments.filter(\.namesPlace).sorted { $0.reach.lowerBound < $1.reach.lowerBound }
+        entries.append(
+            Entry(
+                step: step, rule: rule, prompts: prompts, line: line, comments: comments,
+                commentsOnPlaces: onPlaces))
     }
 }

@@ -7,13 +7,19 @@ struct StrayCommands {
     func findings(besides known: [RunbookFinding], played: [Block]) -> [RunbookFinding] {
         let taken = Set(known.map(\.line) + outline.blocks.flatMap { $0.line...max($0.line, $0.lastLine) })
             .union(played.flatMap { $0.firstLine...max($0.firstLine, $0.lastLine) })
+        var lastCommandLines: [Int: Int] = [:]
+        func lastCommandLine(of prose: Prose) -> Int {
+            let last = lastCommandLines[prose.line] ?? block(in: prose)?.lastLine ?? 0
+            lastCommandLines[prose.line] = last
+            return last
+        }
         return outline.source.lines.indices.map { $0 + 1 }.compactMap { line in
             let rule = rules.rule(at: line)
             guard !taken.contains(line), rule.run != .never, rule.manual == nil,
                 let command = command(in: String(outline.source.line(line).prefix(300)))
             else { return nil }
             let prose = outline.prose.on(0...line, by: \.line).last.flatMap { prose in
-                outline.blocks.on(prose.lines, by: \.line).isEmpty && block(in: prose)?.lastLine ?? 0 >= line
+                outline.blocks.on(prose.lines, by: \.line).isEmpty && lastCommandLine(of: prose) >= line
                     ? prose : nil
             }
             let remedy =

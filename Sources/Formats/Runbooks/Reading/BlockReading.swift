@@ -55,7 +55,7 @@ struct BlockReading {
     /// The lines, counted from 0, that do not look like commands in a block that has commands; otherwise empty.
     static func oddLines(of block: CodeBlock) -> [Int] {
         let starts = ShellScript(block.lines.joined(separator: "\n")).statements.map(\.lines.lowerBound)
-        let commands = starts.filter { Vocabulary.isCommand(block.lines[$0]) }
+        let commands = Set(starts.filter { Vocabulary.isCommand(block.lines[$0]) })
         return commands.allSatisfy { Vocabulary.isAssignment(block.lines[$0]) }
             ? [] : starts.filter { !commands.contains($0) }
     }

@@ -100,11 +100,14 @@ struct Layout {
             lastWasTab = false
             return title
         }
-        if let match = text.wholeMatch(of: /(!!!|\?\?\?\+?|===[+!]*) +([\w -]*?) *(?:"(.*)")?\s*/) {
-            return begin(String(match.3 ?? match.2), isMkDocs: true, isTab: match.1.hasPrefix("="))
+        if let match = text.wholeMatch(of: /(!!!|\?\?\?\+?|===[+!]*+) ++([\w -]*+)(?:"(.*)")?\s*+/) {
+            return begin(
+                match.3.map(String.init) ?? match.2.trimmed, isMkDocs: true, isTab: match.1.hasPrefix("="))
         }
-        if let match = text.wholeMatch(of: /:::+ *(\w+)[ \[]*(.*?)\]?\s*/) {
-            return begin(String(match.2.isEmpty ? match.1 : match.2))
+        if let match = text.wholeMatch(of: /:::++ *+(\w++)[ \[]*+(.*+)/) {
+            let rest = match.2.trimmed
+            let title = rest.hasSuffix("]") ? rest.dropLast() : rest[...]
+            return begin(String(title.isEmpty ? match.1 : title))
         }
         let tag = text.prefixMatch(of: /<(\/?)(details|summary|div|Tabs|TabItem)\b/)
         guard tag != nil || text.trimmed.allSatisfy({ $0 == ":" }) && text.hasPrefix(":::") else {

@@ -86,6 +86,9 @@ struct Outline: Sendable {
     let name: String
     let source: SourceText
     let labels: [Label]
+    let headings: [Label]
+    /// The labels by their titles.
+    let titled: [String: [Label]]
     let blocks: [CodeBlock]
     let prose: [Prose]
     /// All `[HUMAN]` items, and the `[AGENT]` items that contain no other items.
@@ -125,9 +128,19 @@ struct Outline: Sendable {
         let headings = isOneSection ? [.init(title: title, level: 1, line: 1)] : exact.headings
         labels = (Self.labels(of: headings, and: wide.prose, in: source) + layout.labels)
             .sorted { $0.line < $1.line }
+        self.headings = labels.filter { $0.level != nil }
+        titled = Dictionary(grouping: labels, by: \.title)
     }
 
-    var headings: [Label] { labels.filter { $0.level != nil } }
+    /// The heading around each heading, by the line of the inner one.
+    var parents: [Int: Label] {
+        var open: [Label] = []
+        return headings.reduce(into: [:]) { parents, heading in
+            open.removeAll { $0.level ?? 0 >= heading.level ?? 0 }
+            parents[heading.line] = open.last
+            open.append(heading)
+        }
+    }
 
     /// Makes labels: a heading ends at the next heading of its level or above, a bold line at the next heading or bold line.
     private static func labels(

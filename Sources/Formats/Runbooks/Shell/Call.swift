@@ -17,6 +17,8 @@ struct Call {
     var isBounded = false
     /// Whether it only starts the calls that follow it, as `sudo` does.
     var isWrapper = false
+    /// The script that it gets as one word, as `bash -c` does.
+    var script: String?
 
     /// The program's name without its folder.
     var name: String { program.text.lastName }
@@ -44,6 +46,7 @@ struct Call {
         func parse(_ words: ArraySlice<ShellScript.Word>) -> [Call] {
             let script = ShellScript(words.map(\.text).joined(separator: " "))
             writesFile = script.writesFile
+            if words.count == 1 { call.script = words.first?.text }
             return script.commands
                 .flatMap { all(in: $0.words[...], hasInput: hasInput || $0.hasInput, depth: depth + 1) }
                 .filter { !script.functions.contains($0.program.text) }

@@ -19,7 +19,8 @@ struct ShellScanner {
         var isHeader = false
     }
 
-    private static let deepest = 40
+    /// How many substitutions may be inside each other.
+    static let deepest = 40
 
     private let bytes: [UInt8]
     private var index = 0
@@ -33,6 +34,9 @@ struct ShellScanner {
     private(set) var functions: Set<String> = []
     private(set) var loops: [[ShellScript.Word]] = []
     private(set) var writesFile = false
+    private(set) var mistypings: [Mistyping] = []
+    /// The offset of the first substitution that is too deep to be read.
+    private(set) var tooDeep: Int?
 
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
@@ -274,10 +278,15 @@ struct ShellScanner {
             } else if byte == 0x27 || byte == 0x24 && next(is: "$'") {
                 scanSingleQuotes(into: &text)
             } else if byte == 0x22 {
+                let opening = index
                 skip(1)
                 while index < bytes.count, bytes[index] != 0x22 { scanPiece(into: &text, isQuoted: true) }
-                skip(1)
+                closeQuote(openedAt: opening)
             } else {
+                if byte == 0x5C || !byte.isASCII, let found = Mistyping(at: index, inWordAt: start, of: bytes)
+                {
+                    mistypings.append(found)
+                }
                 scanPiece(into: &text, isQuoted: false)
             }
         }
@@ -285,13 +294,23 @@ struct ShellScanner {
     }
 
     private mutating func scanSingleQuotes(into text: inout [UInt8]) {
+        let opening = index
         let hasEscapes = next(is: "$")
         skip(hasEscapes ? 2 : 1)
         while index < bytes.count, bytes[index] != 0x27 {
             text.append(bytes[index])
             skip(hasEscapes && bytes[index] == 0x5C ? 2 : 1)
         }
-        skip(1)
+        closeQuote(openedAt: opening)
+    }
+
+    /// Skips the closing quote; if there is none, a curly one was probably typed in its place.
+    private mutating func closeQuote(openedAt opening: Int) {
+        guard index == bytes.count else { return skip(1) }
+        let found = (opening..<index).lazy.compactMap { [bytes] in
+            Mistyping(at: $0, inWordAt: opening, of: bytes)
+        }
+        mistypings += found.filter { $0.kind == .curlyQuote }.prefix(1)
     }
 
     /// One byte, escape or expansion.
@@ -320,7 +339,10 @@ struct ShellScanner {
 
     private mutating func substitute(until closer: UInt8, into text: inout [UInt8]) {
         text += "$_".utf8
-        guard nesting < Self.deepest else { return }
+        guard nesting < Self.deepest else {
+            tooDeep = tooDeep ?? index - 1
+            return
+        }
         nesting += 1
         scanList(until: closer)
         nesting -= 1

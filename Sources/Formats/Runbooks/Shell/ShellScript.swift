@@ -58,6 +58,12 @@ struct ShellScript {
     let loops: [[Word]]
     /// Whether it redirects output to a file.
     let writesFile: Bool
+    /// The first words of its commands.
+    let programs: Set<String>
+    /// The mistyped characters outside its quotes, in order.
+    let unquotedMistypings: [Mistyping]
+    /// The offset from which on substitutions are nested too deeply to be read.
+    let tooDeep: Int?
     private let lineStarts: [Int]
 
     /// A cache by script text, since every check of every case scans the same blocks.
@@ -81,6 +87,9 @@ struct ShellScript {
         functions = scanner.functions
         loops = scanner.loops
         writesFile = scanner.writesFile
+        programs = Set(scanner.commands.compactMap(\.words.first?.text))
+        unquotedMistypings = scanner.mistypings.sorted { $0.offset < $1.offset }
+        tooDeep = scanner.tooDeep
         statements = scanner.statements.map { range, commands in
             let first = Self.line(at: range.lowerBound, starts)
             return Statement(
@@ -90,6 +99,13 @@ struct ShellScript {
 
     /// The line of an offset, counted from 0.
     func line(at offset: Int) -> Int { Self.line(at: offset, lineStarts) }
+
+    /// The text of some lines, counted from 0, each ended by LF.
+    func text(ofLines lines: ClosedRange<Int>) -> String {
+        guard lines.lowerBound < lineStarts.count else { return "" }
+        let end = lineStarts[min(lines.upperBound + 1, lineStarts.count)...].first
+        return text(lineStarts[lines.lowerBound]..<(end ?? bytes.count)) + (end == nil ? "\n" : "")
+    }
 
     func text(_ range: Range<Int>) -> String { String(decoding: bytes[range], as: UTF8.self) }
 

@@ -24,6 +24,12 @@ extension String {
 
     package func has(_ text: String) -> Bool { strstr(self, text) != nil }
 
+    /// What precedes the first place that has a text; nil if there is none.
+    func text(before text: String) -> Substring? {
+        let offset = withCString { whole in strstr(whole, text).map { whole.distance(to: $0) } }
+        return offset.map { self[..<utf8.index(startIndex, offsetBy: $0)] }
+    }
+
     func begins(withAnyOf texts: [String]) -> Bool { texts.contains { hasPrefix($0) } }
 
     /// Its letters and digits in lower case, with one space around each word, to search for phrases.
