@@ -267,7 +267,7 @@ let package = Package(
         module("DrillTesting", in: "Programs", ["Apply", "DrillKit", "DrillRunner", "Evidence", "Machines"]),
         program("prefetch", ["ContainerProvider", "DrillManifest", "PinnedTools", "Machines"]),
         program("prebuild", ["DrillRunner", "Environments", "keyless"]),
-        program("drill-gate", ["Gate", argumentParser]),
+        program("drill-gate", ["Basics", "Gate", argumentParser]),
         program(
             "drillctl",
             [
@@ -294,6 +294,7 @@ let package = Package(
         .executableTarget(
             name: "wall-trial", dependencies: ["Boundary", "Operator", "Runbooks"],
             path: "Tests/Support/wall-trial", swiftSettings: strict),
+        tests("Basics"),
         tests("StrictYAML"),
         tests("Runbooks", ["Basics", "StrictYAML"]),
         tests("Ledger"),

@@ -8,7 +8,7 @@ package struct BaseRevision: Sendable {
     package let checkout: Checkout
     /// The files that differ in the working tree, relative to the project; new and deleted ones too.
     package let changed: [String]
-    private let folder: String
+    private let folder: TemporaryFolder
 
     /// Checks a revision out into a temporary folder, and leaves the project's own repository as it is.
     ///
@@ -28,21 +28,18 @@ package struct BaseRevision: Sendable {
             git("diff", "--name-only", "--no-renames", "--relative", "-z", commit, "--"),
             git("ls-files", "--others", "--exclude-standard", "-z"),
         ].flatMap { $0.split(separator: "\0") }.map(String.init).sorted()
-        folder =
-            FileManager.default.temporaryDirectory.appending(path: "drill-base-\(UUID().uuidString)").path
-        let copy = "\(folder)/project"
+        folder = try TemporaryFolder()
+        let copy = "\(folder.path)/project"
         do {
-            try FileManager.default.createDirectory(
-                atPath: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
             _ = try git("clone", "--quiet", "--shared", "--no-checkout", "--", top, copy)
             _ = try git("-c", "core.hooksPath=/dev/null", "checkout", "--quiet", "--detach", commit, in: copy)
             let place = URL(filePath: copy).appending(path: try git("rev-parse", "--show-prefix"))
             checkout = Checkout(path: place.standardizedFileURL.path)
         } catch {
-            try? FileManager.default.removeItem(atPath: folder)
+            folder.remove()
             throw error
         }
     }
 
-    package func remove() { try? FileManager.default.removeItem(atPath: folder) }
+    package func remove() { folder.remove() }
 }

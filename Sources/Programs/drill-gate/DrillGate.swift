@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import Gate
 
 /// The command `drillctl gate` as a separate program for CI, without libcurl and the code that starts machines.
@@ -17,5 +18,9 @@ struct DrillGate: ParsableCommand {
         main(nil)
     }
 
-    func run() throws { try gate.run() }
+    func run() throws {
+        WaitingNotice.shared.start(as: "gate")
+        defer { WaitingNotice.shared.stop() }
+        try gate.run()
+    }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import Environments
 import Evidence
 import Foundation
@@ -59,6 +60,9 @@ struct Drillctl: AsyncParsableCommand {
         }
         do {
             var command = try parseAsRoot()
+            WaitingNotice.shared.start(as: "drillctl")
+            defer { WaitingNotice.shared.stop() }
+            _ = TemporaryFolder.leftovers
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()
             } else {

@@ -120,8 +120,10 @@ extension Accelerator {
     private static func trial(of image: String, on architecture: Architecture, under candidate: Accelerator)
         async -> Trial
     {
-        let memory = FileManager.default.temporaryDirectory.appending(path: "trial-\(UUID().uuidString)").path
-        defer { try? FileManager.default.removeItem(atPath: memory) }
+        let folder: TemporaryFolder
+        do { folder = try TemporaryFolder() } catch { return .untried("\(error)") }
+        defer { folder.remove() }
+        let memory = "\(folder.path)/memory"
         let work = "n=0; while [ $n -lt 200 ]; do /bin/sh -c :; n=$((n+1)); done; echo started $n programs"
         let command = [
             "timeout", "--signal=KILL", "\(alarm)", architecture.program, "-nodefaults", "-no-user-config",

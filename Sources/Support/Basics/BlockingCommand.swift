@@ -40,7 +40,8 @@ package struct BlockingCommand {
 
     /// Runs the program on this process's input and terminal, and returns its status; all output goes to standard error.
     func runOnTerminal() throws -> Int32 {
-        try Self.status(of: spawn(streams: [STDIN_FILENO, STDERR_FILENO, STDERR_FILENO], flags: 0))
+        WaitingNotice.shared.stop()
+        return try Self.status(of: spawn(streams: [STDIN_FILENO, STDERR_FILENO, STDERR_FILENO], flags: 0))
     }
 
     /// Starts the program without input in its own session, and returns at once; it outlives this process.
@@ -97,10 +98,15 @@ package struct BlockingCommand {
 
     /// Opens a file with the input text; a pipe would block if the program printed before it had read everything.
     private static func descriptor(reading text: String?) throws -> Int32 {
-        let file = FileManager.default.temporaryDirectory.appending(path: "drill-input-\(UUID().uuidString)")
-        if let text { try Data(text.utf8).write(to: file, options: .withoutOverwriting) }
-        defer { if text != nil { unlink(file.path) } }
-        let descriptor = open(text == nil ? "/dev/null" : file.path, O_RDONLY | O_CLOEXEC)
+        guard let text else { return try descriptor(opening: "/dev/null") }
+        let folder = try TemporaryFolder()
+        defer { folder.remove() }
+        try Data(text.utf8).write(to: folder.url.appending(path: "input"))
+        return try descriptor(opening: "\(folder.path)/input")
+    }
+
+    private static func descriptor(opening path: String) throws -> Int32 {
+        let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { throw Failure() }
         return descriptor
     }

@@ -48,6 +48,23 @@ import Testing
         #expect(notChecked.isEmpty)
     }
 
+    @Test func aSectionThatKeepsShellCheckBusyIsNamedAndHidesNoOther() async throws {
+        let nested = String(repeating: "$(echo ", count: 30) + String(repeating: ")", count: 30)
+        let (findings, notChecked) = try await check(
+            "# A\n```sh\necho \(nested)\n```\n# B\n```sh\necho $B\n```")
+        #expect(findings.map(\.line) == [7])
+        #expect(
+            notChecked == [
+                "R.md:1: variables were not checked in \"A\": ShellCheck needs more than the limit of 2 s or 1 GB for it"
+            ])
+    }
+
+    @Test func aBlockThatCrashesBashIsNotTakenForRight() async throws {
+        let nested = String(repeating: "$(a ", count: 20_000) + String(repeating: ")", count: 20_000)
+        #expect(
+            try await check(runbook(nested)).findings.contains { $0.message.hasPrefix("bash cannot parse") })
+    }
+
     @Test func aMissingShellCheckIsSaid() async throws {
         let (findings, notChecked) = try await check(
             runbook("echo $A", "if"), shellCheck: "no-such-shellcheck")

@@ -27,8 +27,8 @@ struct NewProjectTests {
         #expect(
             profile.playbookArguments == [
                 [
-                    "--inventory", "drills/sandbox/inventory.yml",
-                    "--extra-vars=ansible_port=22 ansible_ssh_port=22", "site.yml",
+                    "--inventory=drills/sandbox/inventory.yml",
+                    "--extra-vars=ansible_port=22 ansible_ssh_port=22", "--", "site.yml",
                 ]
             ])
         #expect(try profile.manifest.document.anyMapping()["schema"]?.int() == 4)

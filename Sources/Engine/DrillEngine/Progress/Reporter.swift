@@ -1,3 +1,4 @@
+import Basics
 import Dispatch
 import DrillManifest
 package import Evidence
@@ -67,6 +68,7 @@ package final class Reporter: Sendable {
 
     /// Turns on the progress display for cases; commands that print their own progress do not call this.
     package func showCases(_ level: Level = .normal) {
+        if level == .quiet { WaitingNotice.shared.stop() }
         state.withLock { state in
             state.level = level
             state.showsCases = true

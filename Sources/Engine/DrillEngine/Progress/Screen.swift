@@ -1,3 +1,4 @@
+import Basics
 import DrillManifest
 import Evidence
 import Foundation
@@ -52,7 +53,10 @@ extension Screen {
         self.init(
             size: { isTerminal ? Self.size(ofTerminal: handle) : nil },
             takesColor: isTerminal && settings.allowsColor,
-            write: { text in try? handle.write(contentsOf: Data(text.utf8)) })
+            write: { text in
+                WaitingNotice.shared.stop()
+                try? handle.write(contentsOf: Data(text.utf8))
+            })
     }
 
     private static func openForAppending(_ path: String?) -> FileHandle? {

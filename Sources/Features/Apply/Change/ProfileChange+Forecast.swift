@@ -60,7 +60,7 @@ extension ManifestProfile {
             decoding: JSONEncoder().encode(gitOps.settings.withoutStandIns), as: UTF8.self)
         let printed = try await IsolatedAnsible.with(
             mounts: GitOps.mounts + [Mount(source: tools, target: "/tools")],
-            environment: ["PYTHONPATH": "/base"],
+            environment: ["PYTHONPATH": "/base"], checksYAML: false,
             copy: { copy in
                 try tree.copy(to: copy)
                 for clone in profileFiles.clones { try clone.tree.copy(to: "\(copy)/\(clone.seed.place)") }

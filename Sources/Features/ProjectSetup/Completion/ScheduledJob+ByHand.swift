@@ -20,7 +20,8 @@ extension ScheduledJob {
                 && text(path).contains(/(?m)^[ -]+hosts:/)
                 && !built.contains { $0 == path || text($0).has(path.fileName) }
         }
-        return playbooks.map { ScheduledJob(LabCommand("ansible-playbook \($0.asShellWord)")) }
+        return playbooks.map { $0.hasPrefix("-") ? "./\($0)" : $0 }
+            .map { ScheduledJob(LabCommand("ansible-playbook \($0.asShellWord)")) }
     }
 
     /// True for "Take a backup" and "Back up the notes", but false for "The backup has failed".

@@ -62,7 +62,7 @@ struct ApplicationsReading: Decodable {
         while true {
             let json = try await IsolatedAnsible.with(
                 mounts: GitOps.mounts + [Mount(source: tools, target: "/tools")],
-                environment: ["PYTHONPATH": "/base"],
+                environment: ["PYTHONPATH": "/base"], checksYAML: false,
                 copy: { copy in
                     try tree.copy(to: copy)
                     for clone in folders where clone != "." {

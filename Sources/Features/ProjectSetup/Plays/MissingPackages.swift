@@ -12,7 +12,7 @@ enum MissingPackages {
         guard !names.isEmpty,
             HostFiles.text("/etc/os-release")?.contains("VERSION_CODENAME=\(release)") == true,
             let shown = try? await HostCommand.run(
-                ["/usr/bin/apt-cache", "showpkg", "hello"] + names, deadline: .seconds(30),
+                ["/usr/bin/apt-cache", "showpkg", "--", "hello"] + names, deadline: .seconds(30),
                 outputLimit: 32 << 20
             ).text
         else { return [] }

@@ -83,11 +83,13 @@ struct AnsibleLayout {
     {
         let collections = OwnCollection.all(in: tree)
         let settings = AnsibleConfiguration(project.configuration, in: tree.folder)
-        let arguments = ["--inventory", inventory.path] + (given.isEmpty ? project.playbooks : given)
+        let candidates = given.isEmpty ? project.playbooks : given
+        let arguments = ["--inventory=\(inventory.path)", "--"] + candidates
         let reading = try await IsolatedAnsible.with(
             collections: collections, environment: InventoryCopy.environment(for: inventory.path, settings)
         ) { [inventory] in
-            try tree.withoutUnrelatedFolders(besides: arguments).copy(to: $0, and: inventory.files)
+            try tree.withoutUnrelatedFolders(besides: [inventory.path] + candidates).copy(
+                to: $0, and: inventory.files)
         } _: { ansible in
             let usual = system.release
             let first = try await ansible.plays(arguments, on: usual)

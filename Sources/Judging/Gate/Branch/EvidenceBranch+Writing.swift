@@ -104,9 +104,9 @@ extension EvidenceBranch {
     private func writeTree(of paths: [String], in folder: URL) throws -> String {
         let blobIDs = try writeBlobs(of: paths, in: folder)
         // Git builds a tree from an index. A temporary one leaves the user's index as it is.
-        let index = FileManager.default.temporaryDirectory.appending(path: "drill-index-\(UUID().uuidString)")
-        defer { try? FileManager.default.removeItem(at: index) }
-        let variables = ["GIT_INDEX_FILE": index.path]
+        let index = try TemporaryFolder()
+        defer { index.remove() }
+        let variables = ["GIT_INDEX_FILE": "\(index.path)/index"]
         let regularFileMode = "100644"
         let entries = zip(blobIDs, paths).map { id, path in "\(regularFileMode) \(id)\t\(path)\n" }
         _ = try repository.output(

@@ -8,8 +8,7 @@ struct EvidenceSource {
     let folders: [EvidenceStore]
     /// Temporary folders, each with the evidence of one commit of the git branch `drill-evidence`.
     private(set) var copies: [EvidenceStore] = []
-    private let temporaryFolder = FileManager.default.temporaryDirectory.appending(
-        path: "drill-evidence-\(UUID().uuidString)")
+    private var temporaryFolders: [TemporaryFolder] = []
 
     private init(folders: [EvidenceStore]) { self.folders = folders }
 
@@ -33,7 +32,7 @@ struct EvidenceSource {
         return source
     }
 
-    func close() { try? FileManager.default.removeItem(at: temporaryFolder) }
+    func close() { for folder in temporaryFolders { folder.remove() } }
 
     private static func localFolders(named path: String?, in project: String, readsOnlyBranch: Bool) throws
         -> [EvidenceStore]
@@ -70,7 +69,9 @@ struct EvidenceSource {
             // Each record has the hash of the one before it. So a folder with the newest records has all the older ones.
             let hasNewRecords = seal.heads.contains { !knownHashes.contains($0.hash) }
             guard hasNewRecords else { continue }
-            let copy = EvidenceStore(root: temporaryFolder.appending(path: seal.tree))
+            let folder = try TemporaryFolder()
+            temporaryFolders.append(folder)
+            let copy = EvidenceStore(root: folder.url.appending(path: seal.tree))
             try branch.unpack(seal, into: copy.root)
             copies.append(copy)
             knownHashes.formUnion(copy.allRecordHashes)

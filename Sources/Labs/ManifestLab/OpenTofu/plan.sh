@@ -8,7 +8,7 @@ PATH=/tools-for-plans:$PATH
 lacks() { echo "$1" >&2; exit 1; }
 command -v tofu >/dev/null || lacks 'there is no tofu; add opentofu to `tools`, for the operator'
 # An edit of both the code and the state file would leave an empty plan. So /unchanged has the base's files.
-if [ -s "/unchanged/$state" ] && ! diff -rq "/unchanged/$root" "$root" -x "${state##*/}" >/dev/null 2>&1; then
+if [ -s "/unchanged/$state" ] && ! diff -rq -x "${state##*/}" -- "/unchanged/$root" "$root" >/dev/null 2>&1; then
     state=/unchanged/$state
 fi
 [ -s "$state" ] || lacks "there is no state at $state; name the file that provisioning leaves"
@@ -23,7 +23,7 @@ done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir "$work/plugins"
-cp "$state" "$work/state"
+cp -- "$state" "$work/state"
 cp -R . "$work/code"
 chmod -R u+w "$work"
 cd "$work/code/$root"

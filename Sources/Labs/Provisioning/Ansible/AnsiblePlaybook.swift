@@ -46,7 +46,7 @@ package struct AnsiblePlaybook: Provisioner {
     }
 
     /// The arguments of `ansible-playbook`.
-    package var arguments: [String] { ["--inventory", inventory] + options + [playbook] }
+    package var arguments: [String] { ["--inventory=\(inventory)"] + options + ["--", playbook] }
 
     /// The files that it names, and the folders of variables that Ansible reads beside them.
     package var ownFiles: [String] {

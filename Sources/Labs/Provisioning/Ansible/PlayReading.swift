@@ -141,6 +141,8 @@ extension IsolatedAnsible {
         let json = try await output(
             of: [Self.python, "-P", "-c", reader, "--debian", release] + arguments,
             or: "the tasks of the plays could not be listed")
-        return try JSONDecoder().decode(PlayReading.self, from: Data(json.utf8))
+        let reading = try JSONDecoder().decode(PlayReading.self, from: Data(json.utf8))
+        try refuseExcess { path in reading.playbooks.contains { $0.files.contains(path) } }
+        return reading
     }
 }

@@ -195,15 +195,13 @@ package struct GitOps: Sendable {
     /// Downloads the base's tools unless they are cached; returns the operator's folder and the text of `tools.lock`.
     package static func tools(progress: BringUp) async throws -> (folder: String, lock: String) {
         // Work on a copy of the lock: an installation is read-only, and another processor type adds entries to it.
-        let scratch = FileManager.default.temporaryDirectory.appending(path: "drillctl-\(UUID().uuidString)")
-            .path
-        try HostFiles.makePrivateFolder(scratch)
-        defer { try? FileManager.default.removeItem(atPath: scratch) }
-        let lock = "\(scratch)/\(ToolLock.fileName)"
+        let scratch = try TemporaryFolder()
+        defer { scratch.remove() }
+        let lock = "\(scratch.path)/\(ToolLock.fileName)"
         try FileManager.default.copyItem(
             atPath: "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/\(ToolLock.fileName)", toPath: lock)
         let bare = try YAMLNode(parsing: "{schema: 4, base: \(BuiltInBase.oneNode), gitops: {}}", file: "")
-        let store = try ToolStore(cache: .standard(), manifest: ProfileManifest(bare, folder: scratch))
+        let store = try ToolStore(cache: .standard(), manifest: ProfileManifest(bare, folder: scratch.path))
         let folder = try await store.fetch(progress: progress).operator
         return (folder, try String(contentsOfFile: lock, encoding: .utf8))
     }

@@ -118,6 +118,8 @@ struct SandboxInventory {
             encrypted.insert(key)
             return Node("stand-in-for-\(key)")
         }
+        // Most values have no address, and a regular expression takes long to start.
+        guard scalar.string.utf8.count(where: { $0 == 0x2E || $0 == 0x3A }) > 1 else { return node }
         let addresses = /([0-9]+(?:\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:]*:[0-9A-Fa-f]+)(\/[0-9]+)?/
         scalar.string = scalar.string.replacing(addresses) {
             replacement(for: String($0.1), length: String($0.2 ?? ""))

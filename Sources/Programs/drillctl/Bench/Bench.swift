@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import DrillKit
 import Evidence
 import Foundation
@@ -81,13 +82,13 @@ struct Bench: AsyncParsableCommand {
             let other = try DrillEnvironment(profile: name, provider: "", say: tell)
             return (other, try other.profile.drill(named: first.drill).cases[0])
         }
-        let scratch = FileManager.default.temporaryDirectory.appending(
-            path: "drill-bench-\(UUID().uuidString)")
-        defer { try? FileManager.default.removeItem(at: scratch) }
+        let scratch = try TemporaryFolder()
+        defer { scratch.remove() }
         let runs = runs ?? 5
         let report = try await Interrupt.guarding("the bench") {
             let bench = CaseBench(
-                fixture: try await environment.prepare(), cases: cases, store: EvidenceStore(root: scratch))
+                fixture: try await environment.prepare(), cases: cases,
+                store: EvidenceStore(root: scratch.url))
             guard let (theirs, one) = other else {
                 return try await bench.report(restores: runs, against: nil)
             }

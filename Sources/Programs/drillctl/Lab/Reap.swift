@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import Machines
 
 /// Removes what dead runs left behind.
@@ -7,8 +8,8 @@ struct Reap: AsyncParsableCommand {
         abstract: "Clean up after crashed runs.",
         discussion: """
             A sandbox stops when its owner process dies, but its folder remains. This command removes such \
-            folders. Every start does the same automatically. Sandboxes whose owner is still running are not \
-            touched.
+            folders, and the temporary folders of killed commands. Every start does the same automatically. \
+            Nothing of a command that still runs is touched.
 
             Exits 0 when nothing is left, 1 when something could not be removed.
 
@@ -18,7 +19,11 @@ struct Reap: AsyncParsableCommand {
 
     func run() async throws {
         let report = try await Reaper(runs: try RunFolders.open()).reap()
-        print(report.message ?? "nothing was left behind")
-        if !report.left.isEmpty { throw ExitStatus.no }
+        let temporary = TemporaryFolder.leftovers
+        let lines =
+            [report.message].compactMap(\.self) + temporary.removed.map { "removed \($0)" }
+            + temporary.left.map { "could not remove \($0)" }
+        print(lines.isEmpty ? "nothing was left behind" : lines.joined(separator: "\n"))
+        if !report.left.isEmpty || !temporary.left.isEmpty { throw ExitStatus.no }
     }
 }

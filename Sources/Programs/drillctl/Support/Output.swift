@@ -1,3 +1,4 @@
+import Basics
 import Environments
 import Evidence
 import Foundation
@@ -9,6 +10,7 @@ import Synchronization
 
 /// Writes a line to standard output and flushes it, also to a file or a pipe, because somebody may be waiting for it.
 @Sendable func answer(_ line: String) {
+    WaitingNotice.shared.stop()
     print(line)
     Output.flush()
 }

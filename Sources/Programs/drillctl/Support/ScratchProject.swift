@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import Environments
 import Foundation
@@ -12,14 +13,14 @@ import Subprocess
 /// A copy of a project to edit: its files as they are now, as the only commit of a new repository.
 struct ScratchProject {
     let checkout: Checkout
-    private let folder: String
+    private let temporary: TemporaryFolder
+    private var folder: String { temporary.path }
 
     init(copying project: Checkout) async throws {
         let files = FileManager.default
-        folder = files.temporaryDirectory.appending(path: "drill-copy-\(UUID().uuidString)").path
+        temporary = try TemporaryFolder()
+        let folder = temporary.path
         let copy = "\(folder)/project"
-        try files.createDirectory(
-            atPath: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
         do {
             if project.kind == .installation {
                 try files.copyItem(atPath: project.path, toPath: copy)
@@ -43,7 +44,7 @@ struct ScratchProject {
                 throw DrillError("the project's copy could not be committed", lastSeen: result.lastWords)
             }
         } catch {
-            try? files.removeItem(atPath: folder)
+            temporary.remove()
             throw error
         }
         checkout = Checkout(path: copy)
@@ -87,5 +88,5 @@ struct ScratchProject {
         }
     }
 
-    func remove() { try? FileManager.default.removeItem(atPath: folder) }
+    func remove() { temporary.remove() }
 }

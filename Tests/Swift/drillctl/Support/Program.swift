@@ -96,6 +96,8 @@ struct Program {
             }
         // The scratch folder's name differs from run to run, so a fixed word replaces it.
         func plain(_ text: String) -> String { text.replacing(scratch, with: "SCRATCH") }
-        return Ending(exit: exit, out: plain(ended.standardOutput), err: plain(ended.standardError))
+        // On a busy host, any command may take long enough to say that it still works.
+        let errors = ended.standardError.replacing(/\w+: still working … \d+ s so far\n/, with: "")
+        return Ending(exit: exit, out: plain(ended.standardOutput), err: plain(errors))
     }
 }
