@@ -7,7 +7,7 @@ include Scripts/mac/mac.mk
 else
 
 .DEFAULT_GOAL := help
-.PHONY: help setup build up down test first-drill drill controls api-check soak gameday wall-trace report-check lint fmt bench doctor clean
+.PHONY: help setup build up down test first-drill drill soak gameday wall-trace report-check lint fmt bench doctor clean
 .PHONY: install dist programs tutorial debian13 slices recordings
 
 # From 6.4 on, Swift defaults to another build system, which puts programs and tests elsewhere. Scripts name this one too.
@@ -19,22 +19,20 @@ unexport GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE
 # With this one, `cd` prints where it went, which a script would take for a part of the path.
 unexport CDPATH
 
-# PROFILE, PROVIDER and ARCH count only on make's command line, since other tools set variables of these names.
+# PROFILE and PROVIDER count only on make's command line, since other tools set variables of these names.
 ifeq ($(origin PROFILE),command line)
 export DRILL_PROFILE := $(PROFILE)
 endif
 ifeq ($(origin PROVIDER),command line)
 export DRILL_PROVIDER := $(PROVIDER)
 endif
-ifeq ($(origin ARCH),command line)
-export DRILL_ARCH := $(ARCH)
-endif
 
-# These targets use one profile, and set-up installs only what that one needs.
-drill up bench doctor soak: for := --chosen-profile
-# The tests and the controls are written for profile lab, whatever `drillctl use` has chosen.
-test controls wall-trace report-check: export DRILL_PROFILE := $(or $(DRILL_PROFILE),lab)
-test: for := --quick-tests
+# Set-up installs what the chosen profile needs, unless a target asks for something else.
+test wall-trace report-check: for := --quick-tests
+# The tests are written for profile cluster, whatever `drillctl use` has chosen.
+test wall-trace report-check: export DRILL_PROFILE := $(or $(DRILL_PROFILE),cluster)
+# Some cases of a game day need VMs.
+gameday: for := --provider=qemu
 slices recordings: for := --tests
 slices: for += --dist
 
@@ -46,34 +44,28 @@ export DRILLS_ONLY ?= 0
 endif
 
 # A switch is 1 or 0 (or not set); Scripts/drill.sh checks its own.
-$(foreach switch,ARM64 NEW BAD_NIGHT,$(if $(filter-out 0 1,$($(switch))),$(error $(switch)='$($(switch))' is neither 1 nor 0)))
-
-# What `make controls` says when nothing was looked at.
-no_control = no control matches FILTER='$(FILTER)', so nothing was checked
-no_step = no step that $(if $(FILTER),the controls of FILTER='$(FILTER)' remove or swap,a control removes or swaps) holds STEP='$$STEP', \
-  so nothing was checked; the words must appear in a step's first paragraph in $(runbook)
-runbook = $(or $(CLUSTER_RECOVERY),Fixtures/$(or $(DRILL_PROFILE),lab)/CLUSTER_RECOVERY.md)
+$(foreach switch,NEW BAD_NIGHT,$(if $(filter-out 0 1,$($(switch))),$(error $(switch)='$($(switch))' is neither 1 nor 0)))
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
-	@printf '\n  make drill PROFILE=cluster     use this profile instead of lab or the one set by `drillctl use`\n'
+	@printf '\n  make drill PROFILE=NAME        use this profile instead of cluster or the one set by `drillctl use`\n'
 	@printf '  make drill PROVIDER=qemu       on VMs instead of containers\n'
-	@printf '  make drill ARCH=arm64          profile lab on emulated arm64 machines\n'
 	@printf '  make drill FILTER=VaultSeal    only the drills that match this regular expression\n'
 	@printf '  make drill STALE=1             only those whose section has not passed since its last edit\n'
 	@printf '  make drill BAD_NIGHT=1         also found late, started over and struck twice\n'
 	@printf '  make drill TRACE=../trace.txt  record all sockets, and check that none outside a sandbox uses IP\n'
-	@printf '  make controls FILTER=DoNothing CASES='"'"'folder lost'"'"'           only these cases, with no recovery step\n'
-	@printf '  make controls FILTER=NodeKillControls STEP='"'"'Unseal each'"'"'       only the controls that remove or move the step with these words\n'
-	@printf '  make bench AGAINST=1.7.0       compare this checkout with that release; FILTER chooses first, charts or commits\n'
+	@printf '  make bench AGAINST=1.9.0       compare this checkout with that release; FILTER chooses first, charts or commits\n'
 	@printf '  make drill KEEP=1              keep the lab at the step that failed\n'
 	@printf '  make drill CLUSTER_RECOVERY=path/to/your/CLUSTER_RECOVERY.md\n'
 
 setup: ## list what this host lacks, then install it
-	@Scripts/setup.sh $(for) $(if $(filter 1,$(ARM64))$(filter arm64,$(DRILL_ARCH)),--arm64)
+	@Scripts/setup.sh $(for)
 
+# A first build for these targets also builds the lab.
+up: last_stage := start it
+drill bench soak: last_stage := run the drills
 build: setup ## build everything, tests and drills included
-	@Scripts/build.sh $(if $(filter --chosen-profile,$(for)),--chosen-profile '$(if $(filter up,$(MAKECMDGOALS)),start it,run the drills)')
+	@Scripts/build.sh $(if $(last_stage),--chosen-profile '$(last_stage)')
 
 up: build ## start the lab and leave it running, for experiments
 	@$(drillctl) up
@@ -95,28 +87,11 @@ slices: build ## run all other tests, with container machines and real servers; 
 recordings: build ## run the cases that Tests/Swift/Judges replays, and save them again; FILTER chooses by name
 	@Scripts/pytest Tests/Labs/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')
 
-# Set-up and the build depend on the profile, so the choice is saved before `drillctl use` exists.
-first-drill: ## choose profile cluster unless one is chosen, set up, build, and run the drill VaultSeal
-	@chosen=$${DRILL_PROFILE:-$$(cat .drill-profile 2>/dev/null)}; \
-	if [ -n "$$chosen" ]; then \
-	  echo "first-drill: you have chosen profile $$chosen, so this drills it"; \
-	else \
-	  echo cluster >.drill-profile && \
-	  echo 'first-drill: profile cluster is now chosen for this clone; `drillctl use` chooses another'; \
-	fi
+first-drill: ## set up, build, and run the drill VaultSeal
 	@$(MAKE) --no-print-directory drill FILTER=VaultSeal
 
 drill: build ## set up, build, run the drills, and print their verdicts
 	@Scripts/drill.sh
-
-controls: build ## run the drills that must not pass: wrong sections, wrong shares, a fault that is switched off
-	@$(drillctl) explain --cases "$$CASES" >/dev/null || exit $$?; \
-	events=$$(mktemp); trap 'rm -f "$$events"' EXIT; \
-	$(if $(filter 1,$(ARM64)),ARM64=1) swift test $(native) --skip-build --disable-xctest \
-	  --filter '^Controls\.$(if $(STEP),(?=.*/(removed|swapped)))$(if $(FILTER),.*($(FILTER)))' \
-	  --event-stream-output-path "$$events" --event-stream-version 6.3 || exit $$?; \
-	grep -qE '"kind":"testEnded".*"testID":"Controls\.[^"]*\(' "$$events" || \
-	  { echo "controls: error: $(if $(STEP),$(no_step),$(no_control))" >&2; exit 1; }
 
 soak: build ## run the drills RUNS times (20), and require every case to pass; or KILLS=20 to kill them at random moments
 	@FILTER='$(FILTER)' Scripts/dev/soak.sh $(if $(KILLS),kills $(KILLS),runs $(or $(RUNS),20))
@@ -130,7 +105,7 @@ gameday: build ## run every drill of every profile (or of PROFILE), print a summ
 wall-trace: build ## record the sockets of the modules that drive the lab, and check that none outside a sandbox uses IP
 	@trace=$$(mktemp) && trap 'rm -f "$$trace"' EXIT && Scripts/wall-trace.sh "$$trace" \
 	    swift test $(native) --skip-build --disable-xctest --no-parallel --filter '^(Boundary|Operator)Tests\.' \
-	    --skip '\.(PlayGuard|GuardLint|SocketTrace|ReplicaJudge|HumanAtTerminal)Tests' --skip aForwardedPortLives
+	    --skip '\.(PlayGuard|GuardLint|SocketTrace|HumanAtTerminal)Tests' --skip aForwardedPortLives
 
 report-check: build ## install Chromium if it is missing, and look at a report in it
 	@Scripts/setup.sh --browser
@@ -139,13 +114,10 @@ report-check: build ## install Chromium if it is missing, and look at a report i
 lint: ## run the linters
 	@Scripts/dev/lint.sh
 
-api-check: setup ## compare the public API with each release's, or with those in RELEASES
-	@Scripts/dev/api-check.sh $(RELEASES)
-
 fmt: ## format the Swift code
 	@swift format --in-place --parallel --recursive Sources Tests Drills Scripts/mac Package.swift
 
-bench: build ## measure restores, cases and changes; DRILLS='A B' chooses the drills, AGAINST=lab compares, CHANGES=1 only changes
+bench: build ## measure restores, cases and changes; DRILLS='A B' chooses the drills, AGAINST=PROFILE compares, CHANGES=1 only changes
 ifneq ($(filter $(AGAINST),$(file <Scripts/releases.txt)),)
 	@"$$(bash Scripts/dev/python-venv.sh tests Tests/Support/requirements.txt)/bin/python" Scripts/dev/bench-release.py $(AGAINST) $(or $(RUNS),2) '$(FILTER)'
 else
@@ -162,8 +134,8 @@ doctor: ## check this host, and print the command that fixes what is missing
 PREFIX ?= /usr/local
 configuration = --configuration $(if $(filter 1,$(DEBUG)),debug,release -debug-info-format none)
 programs = "$$(swift build $(native) $(configuration) --show-bin-path)"
-install api-check: for := --provider=containers
-dist: for := --provider=containers --dist
+install: for := --no-lab
+dist: for := --no-lab --dist
 version = $$($(programs)/drillctl --version)
 package = "dist/recovery-drills_$(version)_$$(dpkg --print-architecture).deb"
 tarball = "dist/recovery-drills-$(version)-linux-$$(dpkg --print-architecture).tar.gz"

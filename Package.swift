@@ -210,18 +210,15 @@ let package = Package(
             ]),
         module(
             "HostDoctor", in: "Labs",
-            ["Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Machines", "ManifestLab"]),
-        module(
-            "ProfileLab", in: "Labs",
             [
-                "Boundary", "DrillEngine", "DrillManifest", "Evidence", "HostDoctor", "Ledger", "Machines",
-                "Operator", "Provisioning", "QEMUProvider", "Runbooks",
+                "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Machines",
+                "ManifestLab",
             ]),
         module(
             "Environments", in: "Labs",
             [
                 "ContainerProvider", "DrillEngine", "DrillManifest", "HostDoctor", "JobWatching", "Machines",
-                "ManifestLab", "ProfileLab", "QEMUProvider", "StrictYAML",
+                "ManifestLab", "QEMUProvider", "StrictYAML",
             ]),
 
         module(
@@ -257,35 +254,25 @@ let package = Package(
             "GatePlanning", in: "Features",
             ["Apply", "DrillRunner", "Environments", "Evidence", "Gate", "Machines", "ManifestLab"]),
 
+        module("DrillKit", in: "Programs", ["Basics", "DrillEngine"]),
         module(
-            "DrillKit", in: "Released",
-            [
-                "ContainerProvider", "DrillEngine", "DrillManifest", "Environments", "Evidence", "HostDoctor",
-                "Machines", "ProfileLab", "QEMUProvider",
-            ]),
-
-        module("DrillTesting", in: "Programs", ["Apply", "DrillKit", "DrillRunner", "Evidence", "Machines"]),
+            "DrillTesting", in: "Programs",
+            ["Apply", "DrillKit", "DrillRunner", "Environments", "Evidence", "Machines", "ManifestLab"]),
         program("prefetch", ["ContainerProvider", "DrillManifest", "PinnedTools", "Machines"]),
         program("prebuild", ["DrillRunner", "Environments", "keyless"]),
         program("drill-gate", ["Basics", "Gate", argumentParser]),
         program(
             "drillctl",
             [
-                "Apply", "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillKit", "DrillRunner",
+                "Apply", "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillRunner",
                 "Environments", "Evidence", "Forward", "GameDay", "Gate", "GatePlanning", "HostDoctor",
-                "ProfileLab", "Judges", "Provisioning", "Ledger", "Machines",
+                "Judges", "Provisioning", "Ledger", "Machines",
                 "ManifestLab", "Operator", "ProjectSetup", "Report", "Runbooks", "StrictYAML", "Watch",
                 "keyless", subprocess, system, argumentParser,
             ]),
 
         .testTarget(
             name: "Drills", dependencies: ["DrillKit", "DrillTesting"], path: "Drills", swiftSettings: strict),
-        .testTarget(
-            name: "Controls",
-            dependencies: [
-                "Boundary", "DrillEngine", "DrillKit", "DrillTesting", "Evidence", "Machines", "ProfileLab",
-                "Runbooks",
-            ], path: "Tests/Labs/Controls", swiftSettings: strict),
         // Lets the tests of the readers ask the product what a reading has lost.
         .executableTarget(
             name: "compare-surveys", dependencies: ["Surveys"], path: "Tests/Support/compare-surveys",
@@ -333,7 +320,7 @@ let package = Package(
                 "Evidence", "FaultsAndProbes", "Provisioning", "PinnedTools", "Machines", "Runbooks",
                 "StrictYAML",
             ]),
-        tests("ProfileLab", ["Boundary", "DrillEngine", "HostDoctor", "Judges", "Ledger"]),
+        tests("HostDoctor"),
         tests("Apply", ["Basics", "DrillEngine", "Evidence", "Judges", "ManifestLab", "Surveys"]),
         tests(
             "ProjectSetup",
@@ -343,11 +330,11 @@ let package = Package(
                 "JobWatching", "FaultsAndProbes", "Provisioning", "Machines", "ManifestLab",
                 "Runbooks", "StrictYAML", "Surveys",
             ]),
-        tests("GameDay", ["DrillKit", "Evidence", "Machines", "Report", "Runbooks"]),
+        tests("GameDay", ["Environments", "Evidence", "Machines", "ManifestLab", "Report", "Runbooks"]),
         tests(
             "drillctl",
             [
-                "Boundary", "DrillEngine", "DrillKit", "DrillRunner", "Environments", "Evidence", "Ledger",
+                "Boundary", "DrillEngine", "DrillRunner", "Environments", "Evidence", "Ledger",
                 "Machines",
                 "ManifestLab",
                 "QEMUProvider", "Questions", "Runbooks", "StrictYAML", "Surveys", "Watch", "drill-gate",
@@ -426,4 +413,12 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
     }
 #else
     if isSwiftTooOld { stop("This package needs Swift 6.3 or newer: https://www.swift.org/install/linux/") }
+    // Every program needs these headers, and few hosts have them by chance. Without this check, a first `swift test` would
+    // compile for a minute, and end with errors that name no remedy.
+    let hasHeaders = ["/usr", "/usr/local"].contains {
+        FileManager.default.fileExists(atPath: "\($0)/include/cmark-gfm-core-extensions.h")
+    }
+    if !hasHeaders, Context.environment["PKG_CONFIG_PATH"] == nil {
+        stop("This host is not set up: run `make setup` in a clone of recovery-drills.")
+    }
 #endif

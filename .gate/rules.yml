@@ -30,10 +30,9 @@ rules:
     why: the gate itself, what it is built from, and what runs it
   - paths:
       - "Drills/**"
-      - "Sources/Released/**"
+      - "Sources/Programs/DrillKit/**"
       - "Sources/Engine/DrillEngine/**"
       - "Sources/Labs/Environments/**"
-      - "Sources/Labs/ProfileLab/**"
       - "Sources/Formats/DrillManifest/**"
       - "Sources/Features/Apply/**"
       - "Sources/Features/DrillRunner/**"
@@ -65,9 +64,9 @@ rules:
     why: where the rules for plans are
 
   # The runbook and its tools.
-  - paths: ["Fixtures/*/CLUSTER_RECOVERY.md", "Fixtures/*/human.yml", "Fixtures/*/offsite/**"]
+  - paths: ["Fixtures/*/CLUSTER_RECOVERY.md", "Fixtures/*/human.yml"]
     classes: [recovery]
-    why: the runbook, its human, and the copies that it restores from
+    why: the runbook and its manual steps
   - paths: ["Fixtures/NO_RUNBOOK.md", "Fixtures/one-node/**", "Fixtures/three-nodes/**", "Fixtures/*/profile.yml", "Fixtures/*/tools.lock", "Fixtures/*/*.md", "Fixtures/*/hooks/**", "Fixtures/*/faults/**", "Fixtures/*/stores/**"]
     classes: [recovery]
     why: a profile's manifest, with its tools, faults, health checks and store clients
@@ -77,68 +76,30 @@ rules:
   - paths: ["Sources/**", "Drills/**", Package.swift, Makefile, "Scripts/**"]
     classes: [recovery]
     why: the drills and what runs them
-  - paths:
-      - "Fixtures/*/app/**"
-      - "Fixtures/*/plays/tasks/guard.yml"
-      - "Fixtures/*/plays/action_plugins/refuse_prod.py"
-      - "Fixtures/*/plays/prod-networks.txt"
-      - "Ansible/**"
+  - paths: ["Ansible/**"]
     classes: [recovery]
-    why: what the ledger writes through, and what keeps plays from prod
+    why: what keeps plays from prod
 
   # What configures the machines, by path.
-  - paths: ["Fixtures/*/plays/**", "Fixtures/*/inventory/**", "Fixtures/*/ansible.cfg", "Fixtures/*/app/**", "Fixtures/*/image/**"]
+  - paths: ["Fixtures/*/plays/**", "Fixtures/*/inventory/**", "Fixtures/*/ansible.cfg"]
     classes: [ansible]
-    why: plays, inventory, and what they are played on
+    why: plays and inventory
   - paths: ["Ansible/**", "Fixtures/*/profile.yml", "Fixtures/*/tools.lock"]
     classes: [ansible]
     why: the collection that plays use, the machines, and their tools
-  - paths:
-      - "Fixtures/*/plays/vault.yml"
-      - "Fixtures/*/plays/vars/vault.yml"
-      - "Fixtures/*/plays/tasks/unseal.yml"
-      - "Fixtures/*/plays/tasks/token.yml"
-      - "Fixtures/*/plays/**/openbao*"
-      - "Fixtures/*/plays/**/vault-*"
-      - "Fixtures/*/plays/**/canary-agent*"
-      - "Fixtures/*/tools/**"
+  - paths: ["Fixtures/*/plays/vault.yml", "Fixtures/*/plays/**/vault-*"]
     classes: [vault]
-    why: Vault, its version, and who logs in to it
-  - paths:
-      - "Fixtures/*/plays/database.yml"
-      - "Fixtures/*/plays/**/*postgres*"
-      - "Fixtures/*/plays/**/pg_hba.conf"
-      - "Fixtures/*/plays/**/*.sql*"
-      - "Fixtures/*/plays/**/lab-archive*"
-      - "Fixtures/*/plays/**/lab-base-backup*"
-      - "Fixtures/*/plays/**/lab-copy-back"
-      - "Fixtures/*/plays/**/lab-damage"
-      - "Fixtures/*/plays/**/lab-drops"
-      - "Fixtures/*/plays/**/lab-prune-backups"
-      - "Fixtures/*/plays/**/lab-put-back"
-      - "Fixtures/*/plays/**/lab-drop-leased-roles"
-      - "Fixtures/*/plays/**/lab-mend-*"
-      - "Fixtures/*/plays/**/lab-restore-beside"
-      - "Fixtures/*/plays/**/lab-restore-database"
-      - "Fixtures/*/plays/**/lab-restore-wal*"
+    why: Vault, and who logs in to it
+  - paths: ["Fixtures/*/plays/**/*postgres*", "Fixtures/*/plays/**/pg_hba.conf", "Fixtures/*/plays/**/*.sql*"]
     classes: [postgres]
-    why: the database, its copies, and what restores it
-  - paths:
-      - "Fixtures/*/plays/git.yml"
-      - "Fixtures/*/plays/**/git-*"
-      - "Fixtures/*/plays/**/lighttpd*"
-      - "Fixtures/*/plays/**/lab-mirror-repositories*"
-      - "Fixtures/*/plays/**/lab-repository"
-      - "Fixtures/*/plays/**/lab-restore-repositories"
-    classes: [gitops]
-    why: the repositories that a reconciler applies
-  - paths: ["Fixtures/*/plays/volume.yml", "Fixtures/*/plays/**/*volume*", "Fixtures/*/plays/**/gluster*", "Fixtures/*/plays/**/lab-replica", "Fixtures/*/image/root/etc/fstab"]
+    why: the database, and who logs in to it
+  - paths: ["Fixtures/*/plays/**/*volume*"]
     classes: [storage]
-    why: the replicated volume, and what is mounted
-  - paths: ["Fixtures/*/plays/tls.yml", "Fixtures/*/plays/tasks/certificate.yml", "Fixtures/*/plays/**/*.pem", "Fixtures/*/plays/scripts/make-secrets.sh"]
+    why: volumes
+  - paths: ["Fixtures/*/plays/**/*.pem", "Fixtures/*/plays/scripts/make-secrets.sh"]
     classes: [pki]
     why: certificates and their authority
-  - paths: ["Fixtures/*/image/root/etc/hosts", "Fixtures/*/image/root/etc/resolv.conf", "Fixtures/*/plays/**/*.zone", "Fixtures/*/dns/**"]
+  - paths: ["Fixtures/*/plays/**/*.zone", "Fixtures/*/dns/**"]
     classes: [dns]
     why: names and zones
 
@@ -208,8 +169,6 @@ rules:
   - paths: &configuration
       - "Fixtures/*/plays/**"
       - "Fixtures/*/inventory/**"
-      - "Fixtures/*/image/**"
-      - "Fixtures/*/app/**"
       - "Fixtures/*/repositories/**"
       - "Fixtures/*/bootstrap/**"
       - "Fixtures/*/iac/**"
@@ -225,11 +184,11 @@ rules:
     classes: [dns]
     why: a name, a zone, or which server is asked
   - paths: *configuration
-    content: '(?i)-----BEGIN [A-Z ]*(CERTIFICATE|PRIVATE KEY)|\bopenssl\b|subjectAltName|keyUsage|\bca[-_](cert|file|key|path)|\bssl[._](ca|cert|key|pemfile)|\btls_(cert|key|client_ca|min_version|disable)|tasks/certificate\.yml'
+    content: '(?i)-----BEGIN [A-Z ]*(CERTIFICATE|PRIVATE KEY)|\bopenssl\b|subjectAltName|keyUsage|\bca[-_](cert|file|key|path)|\bssl[._](ca|cert|key|pemfile)|\btls_(cert|key|client_ca|min_version|disable)'
     classes: [pki]
     why: a certificate, a key or whom a server trusts
   - paths: *configuration
-    content: '(?i)\bmkfs\b|\bmount(\.|\s)|\bgluster\b|\blonghorn\b|\bStorageClass\b|PersistentVolume|\bfsync\b|\b(lv|vg|pv)create\b|\bglusterfs-'
+    content: '(?i)\bmkfs\b|\bmount(\.|\s)|\blonghorn\b|\bStorageClass\b|PersistentVolume|\bfsync\b|\b(lv|vg|pv)create\b'
     classes: [storage]
     why: a file system, a mount or a replicated volume
   - paths: *configuration
@@ -247,7 +206,7 @@ rules:
     why: what a reconciler applies
 
   # What no drill could show anything about.
-  - paths: [README.md, CONTRIBUTING.md, LICENSE, .gitignore, .swift-format, pyproject.toml, "docs/**/*.md", "docs/**/*.png", "docs/**/*.svg", "docs/ci/*.yml", "docs/*.schema.json"]
+  - paths: [README.md, CHANGELOG.md, CONTRIBUTING.md, LICENSE, .gitignore, .swift-format, pyproject.toml, "docs/**/*.md", "docs/**/*.png", "docs/**/*.svg", "docs/ci/*.yml", "docs/*.schema.json"]
     harmless: true
     why: words and pictures for people, and the settings of linters
   - paths: ["Examples/**"]
@@ -255,4 +214,4 @@ rules:
     why: projects to copy from, which no row of the map names
   - paths: ["Tests/**"]
     harmless: true
-    why: tests and controls, which give no verdict that the gate counts
+    why: tests, which give no verdict that the gate counts

@@ -6,10 +6,8 @@ import Testing
 ///
 /// - Breaks: a machine is destroyed while clients write, and nothing that was on its disk comes back.
 /// - The runbook: has a blank machine put in its place, configures it with the plays, and restores from backups what no
-///   other machine has. In `lab` it also joins it to raft and the volume; in `cluster` the backups are copies on the
-///   operator's side.
+///   other machine has. The backups are copies on the operator's side.
 /// - Fails: when the new machine does not join, more acknowledged writes are lost than the backups allow, or a step fails.
-///   In `lab` also when a voter or a replica is missing, or the off-site box gets no copies from a new pi3.
 @Suite(.skipped(without: DrillCase.of))
 struct NodeLoss {
     @Test("A machine is lost for good", arguments: try DrillCase.of("NodeLoss"))

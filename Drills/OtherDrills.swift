@@ -4,8 +4,8 @@ import Testing
 
 private let suites = [
     "BadCertificates", "BadCommit", "BadMigration", "BadNetwork", "BadPlay", "BadPolicy", "DatabaseDrop",
-    "DatastoreLoss", "DiskFull", "DiskTrouble", "GitDamage", "NodeKill", "NodeLoss", "PowerCut",
-    "StorageCorruption", "TotalLoss", "VaultSeal", "VolumeLoss",
+    "DatastoreLoss", "DiskFull", "GitDamage", "NodeKill", "NodeLoss", "PowerCut",
+    "VaultSeal", "VolumeLoss",
 ]
 
 /// Every drill of a manifest that has no suite here, so that a new one needs no Swift.

@@ -66,7 +66,7 @@ mkdir -p .build
 begun=$(mktemp .build/begun.XXXXXX) other=''
 trap 'rm -f "$begun"; [ -z "$other" ] || kill -INT "$other" 2>/dev/null || true' EXIT
 
-profile=Fixtures/${DRILL_PROFILE:-$(cat .drill-profile 2>/dev/null || echo lab)}
+profile=Fixtures/${DRILL_PROFILE:-$(cat .drill-profile 2>/dev/null || echo cluster)}
 if [ "${1-}" = --chosen-profile ] && [ -f "$profile/profile.yml" ] && [ -n "$is_first" ]; then
     last=${2:-use the lab}
     echo "build: a first run has four stages: compile the downloader, compile the engine, build the lab, and $last" >&2

@@ -25,7 +25,7 @@ Scripts/dev/test-output.py progress "$events" <"$scratch/events" &
 progress=$!
 # Held open here, so that the reader also sees an end if `swift test` fails before it opens the stream.
 exec 3>"$scratch/events"
-swift test --build-system native --skip-build --disable-xctest --skip '^Drills\.' --skip '^Controls\.(?!ControlWords)' \
+swift test --build-system native --skip-build --disable-xctest --skip '^Drills\.' \
     --event-stream-output-path "$scratch/events" --event-stream-version 0 "$@" >"$log" 2>&1 3>&-
 status=$?
 exec 3>&-
@@ -33,7 +33,7 @@ wait "$progress" || status=1
 
 # With options only some of the tests may have run.
 if [ "$status" = 0 ] && [ -n "$slow" ]; then
-    Scripts/dev/wall-proof.py "$events" Controls "$slow" || status=1
+    Scripts/dev/wall-proof.py "$events" "$slow" || status=1
 fi
 Scripts/dev/test-output.py summary "$log" || status=1
 exit "$status"

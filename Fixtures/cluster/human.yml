@@ -1,5 +1,5 @@
 # What the simulated operator does for each [HUMAN] item of the runbook, and how many minutes a person takes for it.
-# Fixtures/lab/human.yml explains the keys.
+# docs/reference/runbooks.md explains the keys.
 - item: "[HUMAN] Go to the machines: switch on each one that is dark, and plug in each network cable that is out."
   minutes: 4
   does: bring-back

@@ -14,6 +14,8 @@ swift format lint --strict --parallel --recursive Sources Tests Drills Scripts/m
 Scripts/dev/tuple-assignments.py Sources || status=1
 say "the layers"
 DRILLS_ONLY=0 Scripts/dev/check-layers.py || status=1
+say "the public API"
+Scripts/dev/check-api.py || status=1
 
 # Scripts are recognized by their first line, because the tools that the runbook names do not end in `.sh`.
 scripts=()
@@ -45,11 +47,7 @@ if have python3; then
         Scripts/gameday/recovery-gameday.plist || status=1
 fi
 
-inventory=Fixtures/lab/inventory/sandbox/hosts.yml
-if [ -f "$inventory" ] && have ansible-playbook; then
-    say "ansible-playbook --syntax-check"
-    ANSIBLE_CONFIG=Fixtures/lab/ansible.cfg ANSIBLE_LOCAL_TEMP=$scratch/ansible \
-        ansible-playbook --syntax-check --inventory "$inventory" Fixtures/lab/plays/site.yml >/dev/null || status=1
+if have ansible-playbook; then
     say "every play begins with the guard against prod"
     # Runs with Ansible's own Python, which can import its YAML loader.
     python=$(sed -n '1s/^#! *//p' "$(command -v ansible-playbook)")

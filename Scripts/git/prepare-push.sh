@@ -16,13 +16,6 @@ call='drill_hook=$(git rev-parse --git-common-dir)/send-evidence.sh; [ ! -f "$dr
 
 say() { printf '%s\n' "$*" >&2; }
 
-# Version 1.2 added two push rules, with which a force push could rewind the evidence.
-remove_old_rules() {
-    git config --local --fixed-value --unset-all "remote.$remote.push" "$ref*:$ref*" || return 0
-    git config --local --fixed-value --unset-all "remote.$remote.push" HEAD || true
-    say "removed the rules that an earlier drillctl added to remote.$remote.push"
-}
-
 # Whether the hook belongs to this clone alone, and is either missing or a shell script that is switched on.
 can_edit_hook() {
     case $hook in "$common"/*) ;; *) git check-ignore --quiet "$hook" 2>/dev/null || return ;; esac
@@ -46,7 +39,6 @@ add_to_hook() {
     say "added line 2 to ${hook#"$PWD"/}, so that \`git push\` also sends the evidence; to undo this, put # before that line"
 }
 
-remove_old_rules
 git show-ref --quiet --verify "$ref" || exit 0
 cmp -s "$scripts/send-evidence.sh" "$common/send-evidence.sh" || cp "$scripts/send-evidence.sh" "$common"
 if ! grep -qs send-evidence.sh "$hook"; then

@@ -27,7 +27,7 @@ drill_send_evidence() (
         done | tail -n 1)
         [ -n "$found" ] || return
         echo "drillctl: the branch $name is not sent, since $found may quote your real backup" >&2
-        echo "drillctl: next: git branch -D $name && drillctl gate --run (see docs/reference/upgrade.md)" >&2
+        echo "drillctl: next: git branch -D $name && drillctl gate --run (see drillctl's CHANGELOG.md)" >&2
     }
 
     # Puts the server's commits into the local branch. The gate reads each signed commit in the branch's history, so a

@@ -45,15 +45,3 @@ make_key_for_init() {
     make_key "$key_file" >/dev/null
     say "your new key $key_file signs evidence and approvals; keep a copy in a safe place"
 }
-
-# rescue_key FILE: keeps the key that version 1.2 made in the VM, where it would be lost with the VM.
-rescue_key() {
-    local place=$key_file
-    if ! cmp -s "$1" "$place"; then
-        [ ! -e "$place" ] || place=$(name_beside "$place")
-        (umask 077 && mkdir -p "$(dirname -- "$place")" && cat "$1" >"$place") || die "cannot write $place"
-        say "moved the signing key that was made in the VM to $place; keep a copy in a safe place"
-        [ "$place" = "$key_file" ] || say "if .gate/keys trusts that key and not $key_file, name it in DRILL_KEY"
-    fi
-    ask forget-key /dev/null "$scratch/reply"
-}

@@ -175,7 +175,6 @@ open_session() {
     vm_pipe "$scratch/guest.tar" "$scratch/reply" \
         sh -c 'mkdir -p -m 700 "$1" && tar -xmf - -C "$1" && shift && exec "$@"' sh "$vm_folder" \
         "${agent[@]}" prepare "$vm_dns" "$(date +%s)" || die "the VM $vm_name could not be set up; see the error above"
-    [ ! -s "$scratch/reply" ] || rescue_key "$scratch/reply"
     # A VM that was already running may have a lab in it.
     [ "$found" = Running ] || restart_if_asked
     send_repository "$top"
@@ -190,7 +189,7 @@ write_job() {
     folder=$(here)
     is_sent "$(git rev-parse --show-toplevel 2>/dev/null)" || folder=$project
     printf '%s\0' "$project" "$folder" "$@" >"$job/command"
-    for name in FILTER CASES STALE BAD_NIGHT KEEP STEP RUNS KILLS SEED TRACE NEW CLUSTER_RECOVERY NO_COLOR ${!DRILL_*}; do
+    for name in FILTER CASES STALE BAD_NIGHT KEEP RUNS KILLS SEED TRACE NEW CLUSTER_RECOVERY NO_COLOR ${!DRILL_*}; do
         case $name in
             DRILL_VM | DRILL_VM_* | DRILL_CACHE | DRILL_RUNS | DRILL_KEY) ;;
             DRILL_ROOT) printf '%s\0' "$name=$project" ;;

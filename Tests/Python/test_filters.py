@@ -1,9 +1,7 @@
-"""What `swift test --filter NAME` selects, and what `make first-drill` chooses. No lab is started."""
+"""What `swift test --filter NAME` selects. No lab is started."""
 
 import json
-import os
 import re
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -26,10 +24,10 @@ SUITES = {f"Drills.{name}/" for name in OWN} | {f"Drills.Longhorn/{name}/" for n
 
 @pytest.fixture
 def swift_test(tmp_path):
-    """Runs the program that `swift test` runs. The cache is empty, so profile `lab` cannot start."""
+    """Runs the program that `swift test` runs. It finds none of the lab's programs, so no lab can start."""
 
-    def run(*options, profile="lab"):
-        environment = {"PATH": os.defpath, "HOME": str(tmp_path), "DRILL_PROFILE": profile}
+    def run(*options, **variables):
+        environment = {"PATH": "/nowhere", "HOME": str(tmp_path), "DRILL_PROFILE": "cluster"} | variables
         environment |= {"DRILL_RUNS": f"{tmp_path}/runs", "DRILL_EVIDENCE": f"{tmp_path}/evidence"}
         command = [TESTS, "--testing-library", "swift-testing", *options]
         return subprocess.run(
@@ -57,17 +55,10 @@ def test_the_name_of_a_drill_runs_no_other_test(swift_test, tmp_path):
     assert not started, "rename these tests, or their files:\n" + "\n".join(started)
 
 
-def test_the_filter_of_make_controls_still_begins_them(swift_test):
-    printed = swift_test("--filter", r"^Controls\..*(NodeKill)").stdout
-    assert "Suite NodeKillControls started" in printed
-    assert "profile `lab` is not set up" in printed
-
-
-@pytest.mark.parametrize("name, advice", [("Longhorn", "use k3s-longhorn"), ("TotalLoss", "DRILL_PROFILE=lab")])
-def test_a_drill_of_another_profile_is_one_error_and_nothing_passes(swift_test, name, advice):
-    ended = swift_test("--filter", name, profile="cluster")
+def test_a_drill_of_another_profile_is_one_error_and_nothing_passes(swift_test):
+    ended = swift_test("--filter", "Longhorn")
     assert ended.returncode == 1
-    assert ended.stdout.count(advice) == 1
+    assert ended.stdout.count("use k3s-longhorn") == 1
     assert "skipped" in ended.stdout
     assert "passed" not in ended.stdout
 
@@ -75,27 +66,12 @@ def test_a_drill_of_another_profile_is_one_error_and_nothing_passes(swift_test, 
 def test_without_a_lab_one_case_fails_and_no_suite_passes(swift_test):
     ended = swift_test("--filter", "VaultSeal|NodeKill")
     assert ended.returncode != 0
-    assert ended.stdout.count("is not set up") == 1
+    assert ended.stdout.count("is not set up") == ended.stdout.count("next: run `make setup`") == 1
     assert "Suite Longhorn skipped" in ended.stdout
     assert re.findall(r"Suite \w+ passed", ended.stdout) == []
 
 
-@pytest.mark.parametrize(
-    "saved, options, drilled, saved_then",
-    [("", [], "cluster", "cluster\n"), ("lab\n", [], "lab", "lab\n"), ("", ["PROFILE=lab"], "lab", "")],
-)
-def test_the_first_drill_chooses_cluster_unless_there_is_a_choice(tmp_path, saved, options, drilled, saved_then):
-    shutil.copy(TOP / "Makefile", tmp_path)
-    (tmp_path / "Scripts").mkdir()
-    for name in "setup", "build", "drill":
-        script = tmp_path / f"Scripts/{name}.sh"
-        script.write_text(f'#!/bin/sh\necho {name} "$FILTER" "${{DRILL_PROFILE:-$(cat .drill-profile)}}"\n')
-        script.chmod(0o755)
-    choice = tmp_path / ".drill-profile"
-    if saved:
-        choice.write_text(saved)
-    command = ["make", "first-drill", *options]
-    said, *steps = subprocess.check_output(command, cwd=tmp_path, env={"PATH": os.defpath}, text=True).splitlines()
-    assert f"profile {drilled}" in said
-    assert steps == [f"{name} VaultSeal {drilled}" for name in ("setup", "build", "drill")]
-    assert (choice.read_text() if choice.exists() else "") == saved_then
+def test_the_removed_profile_fails_with_its_advice(swift_test):
+    ended = swift_test("--filter", "VaultSeal", DRILL_PROFILE="lab")
+    assert ended.returncode != 0
+    assert ended.stdout.count("profile `lab` is gone") == 1

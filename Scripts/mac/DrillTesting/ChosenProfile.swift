@@ -6,10 +6,8 @@ struct ChosenProfile {
     static let current = ChosenProfile()
     static let checkout = URL(filePath: #filePath).appending(path: "../../../..").standardized
 
-    /// What DRILL_PROFILE or `drillctl use` names.
-    let choice: String?
-
-    var name: String { choice ?? "lab" }
+    /// What DRILL_PROFILE or `drillctl use` names, or else the default.
+    let name: String
 
     /// The profile of the example that has a RECOVERY_MAP.md of its own.
     static let longhorn = "k3s-longhorn"
@@ -19,7 +17,7 @@ struct ChosenProfile {
         let remembered = (try? Self.text(of: ".drill-profile"))?.trimmingCharacters(
             in: .whitespacesAndNewlines)
         let choices = [ProcessInfo.processInfo.environment["DRILL_PROFILE"], remembered]
-        choice = choices.compactMap(\.self).first { !$0.isEmpty }
+        name = choices.compactMap(\.self).first { !$0.isEmpty } ?? "cluster"
     }
 
     /// Its cases in RECOVERY_MAP.md, which `drillctl map check` keeps equal to the profile's own.

@@ -29,7 +29,6 @@ final class RunInVM: Sendable {
     static func select(gate: String) { selection.withLock { $0.gates.append(gate) } }
 
     private init(of selection: Selection) async {
-        if ChosenProfile.current.choice == nil { Self.offerCluster() }
         var results: [CaseResult] = []
         var problem: String?
         do {
@@ -52,12 +51,5 @@ final class RunInVM: Sendable {
         if results.isEmpty { return "nothing was drilled; the case that has failed says why" }
         return ProcessInfo.processInfo.environment["CASES", default: ""].isEmpty
             ? nil : "CASES does not name it"
-    }
-
-    private static func offerCluster() {
-        let line =
-            "drill: no lab is chosen, so this drills `lab` on VMs. If they are emulated, as on a Mac before the M3, "
-            + "the first run takes 30 min or more. `make first-drill` chooses the quicker profile `cluster`.\n"
-        FileHandle.standardError.write(Data(line.utf8))
     }
 }

@@ -20,8 +20,6 @@ from wire import encode_list, read_list, read_text, unpack
 
 GUEST = Path(__file__).resolve().parent
 STATE = GUEST.parent
-# Where `init` of version 1.2 made the signing key.
-OLD_KEY = Path.home() / ".config/recovery-drills/key"
 
 
 class Refusal(Exception):
@@ -29,7 +27,7 @@ class Refusal(Exception):
 
 
 def prepare(dns: str, mac_time: str) -> None:
-    """Checks that nothing of the Mac is shared with the VM, and installs what is missing. Prints the old key."""
+    """Checks that nothing of the Mac is shared with the VM, and installs what is missing."""
     shared = subprocess.run(
         ["findmnt", "--noheadings", "--list", "--types", "virtiofs,9p,fuse.sshfs", "--output", "TARGET"],
         stdout=subprocess.PIPE,
@@ -50,12 +48,6 @@ def prepare(dns: str, mac_time: str) -> None:
     if not done.exists() or done.read_text() != wanted:
         subprocess.run(["sudo", "bash", GUEST / "provision.sh", dns], stdout=sys.stderr, check=True)
         done.write_text(wanted)
-    print(read_text(OLD_KEY), end="")
-
-
-def forget_key() -> None:
-    for file in OLD_KEY, OLD_KEY.with_suffix(".pub"):
-        file.unlink(missing_ok=True)
 
 
 def admit() -> None:
@@ -110,7 +102,6 @@ STEPS: dict[str, Callable[..., int | None]] = {
     "decision": lambda root: Tree(root).take_decision(),
     "alias": alias,
     "forget": forget,
-    "forget-key": forget_key,
     "admit": admit,
     "save": save,
     "stage": stage,

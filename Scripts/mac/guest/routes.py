@@ -18,7 +18,7 @@ Network = IPv4Network | IPv6Network
 
 # Marks the routes that are made here, so that those of a network that is no longer listed can be removed.
 PROTOCOL = "177"
-# Profile `lab` has these built in (ProdAddresses.swift); its list names only further ones.
+# These always count as production (ProdAddresses.swift).
 LAB_NODES = ["192.168.1.201", "192.168.1.202", "192.168.1.203"]
 
 
@@ -47,8 +47,8 @@ def read_production(projects: list[Path]) -> tuple[dict[Network, str], list[str]
     errors = []
     readers = {"profile.yml": entries_of_manifest, "plays/prod-networks.txt": entries_of_list}
     for project in projects:
-        if (project / "Fixtures/lab").is_dir():
-            networks |= {ip_network(node): "profile lab" for node in LAB_NODES}
+        if (project / "Fixtures").is_dir():
+            networks |= {ip_network(node): "the built-in lab" for node in LAB_NODES}
         for profile in sorted([*project.glob("Fixtures/*/"), *project.glob("drills/*/")]):
             for name, read in readers.items():
                 file = profile / name

@@ -218,7 +218,7 @@ struct ChangeRun: Sendable {
     {
         guard let restoringDrill = restore, let unchanged else { return nil }
         try await checks.runner.run([SurveyBase(change: change), restoringDrill])
-        guard let system = checks.system.surveyed else { return nil }
+        let system = checks.system
         return try await .catchingAsUnproven {
             var restoredAnswers = try await Specification(of: system, surveyedAs: system.settledSurvey())
             // Answers that vary by themselves in the base, for example at each boot, cannot be compared.

@@ -8,10 +8,11 @@ extension DrillFixture {
     ///
     /// If it follows a section that changes the lab, that is also judged as a change.
     package func check(_ gate: FidelityGate, in run: CurrentRun = .on(.verdicts)) async throws -> Ending {
-        guard let section = gate.changingSection, let profile = environment.manifestProfile else {
+        guard let section = gate.changingSection else {
             return try await self.run(gate, in: run)
         }
-        let change = ProfileChange(following: section, in: profile, environment: environment)
+        let change = ProfileChange(
+            following: section, in: environment.manifestProfile, environment: environment)
         let label = CaseLabel(.gate, drill: gate.name, name: gate.summary, say: environment.say)
         var base = try with(profile: change.before)
         base.observesAgain = true

@@ -94,7 +94,7 @@ package struct Rehearsal: Sendable {
             return { try await $0.runner.run([builds]) }
         }
         guard firstDrill == nil, !bases.hasOtherCollections,
-            let planned = environment.manifestProfile.flatMap({ PlannedChange(change, to: $0) })
+            let planned = PlannedChange(change, to: environment.manifestProfile)
         else { return nil }
         return { try await planned.review(in: $0) }
     }

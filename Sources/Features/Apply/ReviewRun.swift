@@ -31,28 +31,10 @@ struct ReviewRun: Sendable {
         let label = CaseLabel(
             ChangeCase(afterDrill: nil, variant: variant), base: baseCommit, say: fixture.subject.say)
         return try await run.withLab(labelled: label, of: fixture) { sandbox, draft in
-            let system = try OperatorAlone(lab: fixture.environment.profile.system(in: sandbox))
+            let system = try fixture.environment.profile.system(in: sandbox)
             return try await CheckRun.run(
                 label, on: system, draft: draft, recordings: fixture.subject.settings.recordings, review
             ).verdict
         }
     }
-}
-
-/// The operator's side of a lab, without its stores, its probes and its logs.
-private struct OperatorAlone: SystemUnderTest {
-    let lab: any SystemUnderTest
-    let stores = Stores(clients: [], authority: "/dev/null", timeout: .zero)
-
-    private static let noMachines = DrillError("this sandbox has no machines")
-
-    var sandbox: Sandbox { lab.sandbox }
-    var manualSteps: ManualSteps { lab.manualSteps }
-
-    func operatorRoot(isDrilled: Bool) throws -> OperatorRoot { try lab.operatorRoot(isDrilled: isDrilled) }
-    func scenario(of one: DrillCase) throws -> Scenario { throw Self.noMachines }
-    func becomesHealthy(within timeout: Duration) throws -> [String: String] { throw Self.noMachines }
-    func baseline() throws -> any Baseline { throw Self.noMachines }
-    func status() -> String { Self.noMachines.what }
-    func lastLogs() -> [JournalEntry.Logged] { [] }
 }

@@ -60,7 +60,7 @@ package struct ForwardedSandbox: Sendable {
 
     private func manifest() throws -> ProfileManifest? {
         try first.record.flatMap {
-            try Checkout().project(ofProfile: $0.profile).manifestProfile(named: $0.profile)
+            try Checkout().project(ofProfile: $0.profile).profile(named: $0.profile)
         }?.manifest
     }
 }

@@ -176,11 +176,11 @@ package struct GatePlan {
     /// The row for building a lab; none if it is in the cache.
     private static func build(_ lab: String, in environment: DrillEnvironment) async throws -> [Row] {
         guard try await !environment.builder().hasCheckpoint() else { return [] }
-        let last = environment.manifestProfile?.lastProvisioning(by: environment.timings)
+        let last = environment.manifestProfile.lastProvisioning(by: environment.timings)
         return [("build \(lab)\(place(environment))", last?.seconds)]
     }
 
-    /// A row's suffix, such as `, profile lab, on VMs`; empty for a project's only profile on containers.
+    /// A row's suffix, such as `, profile cluster, on VMs`; empty for a project's only profile on containers.
     private static func place(_ environment: DrillEnvironment) -> String {
         (environment.checkout.profileNames.count > 1 ? ", profile \(environment.profile.name)" : "")
             + (environment.provider.capabilities.contains(.ownKernel) ? ", on VMs" : "")

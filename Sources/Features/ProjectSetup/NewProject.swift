@@ -128,9 +128,6 @@ package struct NewProject: Sendable {
         try refuseToOverwrite(needsWholeFolder: true)
         let builtIn = Checkout(path: Installation.folder)
         let source = try builtIn.folder(ofProfile: other)
-        guard FileManager.default.fileExists(atPath: "\(source)/\(ProfileManifest.fileName)") else {
-            throw DrillError("profile \(other) is written in Swift, and cannot be copied")
-        }
         let manifest = try ProfileManifest(folder: source, name: ProfileManifest.fileName)
         let lines = try String(contentsOfFile: builtIn.recoveryMap, encoding: .utf8).split(
             separator: "\n", omittingEmptySubsequences: false)

@@ -134,9 +134,7 @@ package final class WatchSession {
         held.formUnion(save.files)
         do {
             // Read the profile again at every save, since it holds the text of its scripts and the list of its files.
-            guard let read = try fixture.environment.checkout.manifestProfile(named: first.name)
-            else { throw DrillError("\(first.manifestFile) is gone") }
-            profile = read
+            profile = try fixture.environment.checkout.profile(named: first.name)
         } catch {
             return report(WatchEvent(save.files, .invalid(of: error), since: save.time))
         }

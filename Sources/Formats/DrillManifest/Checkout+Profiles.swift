@@ -2,19 +2,17 @@ import Foundation
 
 extension Checkout {
     /// The profile to use when none is named or chosen.
-    package static let defaultProfile = "lab"
+    package static let defaultProfile = "cluster"
 
     /// The file in which `drillctl use` remembers a choice; git ignores it.
     private var choiceFile: String { "\(kind == .repository ? profiles : stateFolder)/.drill-profile" }
     private var profiles: String { "\(path)/\(kind == .repository ? "drills" : "Fixtures")" }
 
-    /// The names of all profiles, sorted: the folders with a manifest or with a sandbox inventory.
+    /// The names of all profiles, sorted: the folders with a manifest.
     package var profileNames: [String] {
         let files = FileManager.default
         return ((try? files.contentsOfDirectory(atPath: profiles)) ?? []).sorted().filter { name in
-            [ProfileManifest.fileName, "inventory/sandbox/hosts.yml"].contains {
-                files.fileExists(atPath: "\(profiles)/\(name)/\($0)")
-            }
+            files.fileExists(atPath: "\(profiles)/\(name)/\(ProfileManifest.fileName)")
         }
     }
 
@@ -23,6 +21,11 @@ extension Checkout {
     /// - Throws: ``DrillError`` with the names of those there are.
     package func folder(ofProfile name: String) throws -> String {
         guard profileNames.contains(name) else {
+            if name == "lab", kind != .repository {
+                throw DrillError(
+                    "profile `lab` is gone: run `drillctl use cluster`, and replace any PROFILE=lab by PROVIDER=qemu "
+                        + "to drill on three VMs")
+            }
             throw DrillError(
                 "there is no profile `\(name)` in \(profiles)", lastSeen: "profiles: \(profileNames)",
                 next: "choose one of these")

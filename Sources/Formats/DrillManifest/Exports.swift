@@ -1,2 +1,2 @@
-// `DrillError` was released as part of this module, and `import DrillManifest` still reaches it.
+// Nearly every user of this module also needs the basics, such as `DrillError`.
 @_exported public import Basics

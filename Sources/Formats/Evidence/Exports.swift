@@ -1,2 +1,2 @@
-// `asTime` was released as part of this module, and `import Evidence` still reaches it.
+// Nearly every user of this module also needs the basics, such as `DrillError`.
 @_exported public import Basics

@@ -6,7 +6,7 @@ package import Foundation
 package struct ProfileMaterials: Sendable, Equatable {
     /// The name of a profile's manifest.
     package static let manifest = "profile.yml"
-    /// The folder of the Ansible collection that the plays of every profile with a manifest use.
+    /// The folder of the Ansible collection that the plays of every profile use.
     package static let sharedFolder = "Ansible"
 
     /// What is left out of a profile's folder.
@@ -17,10 +17,6 @@ package struct ProfileMaterials: Sendable, Equatable {
 
     /// The profile's folder, relative to the project's, such as `Fixtures/cluster`.
     package let folder: String
-    /// Whether verdicts are bound to the whole folder and to ``sharedFolder``, or only to plays, inventory and app.
-    ///
-    /// A manifest may name any file in its folder. `lab` keeps the narrower digest that its evidence has always had.
-    package let coversWholeFolder: Bool
 
     /// In a user's own repository, where the profile's files begin: the profile's folder, or "" for the top folder.
     package let root: String?
@@ -29,15 +25,14 @@ package struct ProfileMaterials: Sendable, Equatable {
     package var isUsers: Bool { root != nil }
 
     /// Describes the materials of the profile in a folder, which is relative to the project's.
-    package init(folder: String, hasManifest: Bool) {
+    package init(folder: String) {
         self.folder = folder
-        coversWholeFolder = hasManifest && folder != "Fixtures/lab"
         root = nil
     }
 
     /// Describes the materials of a built-in profile.
-    package init(profile: String, hasManifest: Bool) {
-        self.init(folder: "Fixtures/\(profile)", hasManifest: hasManifest)
+    package init(profile: String) {
+        self.init(folder: "Fixtures/\(profile)")
     }
 
     /// Describes the materials of a profile in a user's own repository.
@@ -45,7 +40,6 @@ package struct ProfileMaterials: Sendable, Equatable {
     /// - Parameter coversRepository: Whether its manifest has the repository's top folder as its `root`.
     package init(named name: String, coversRepository: Bool) {
         folder = "drills/\(name)"
-        coversWholeFolder = true
         root = coversRepository ? "" : folder
     }
 
@@ -91,15 +85,12 @@ package struct ProfileMaterials: Sendable, Equatable {
     {
         let path = "\(project)/\(folder)"
         func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }
-        let materials = ProfileMaterials(folder: folder, hasManifest: exists("\(path)/\(manifest)"))
+        let materials = ProfileMaterials(folder: folder)
         let parity =
             exists("\(path)/parity.yml")
             ? SourceDigest.of(
                 content: try stored["\(folder)/parity.yml"] ?? SourceDigest.content("parity.yml", in: path))
             : nil
-        guard materials.coversWholeFolder else {
-            return Digests(plays: try SourceDigest.of(SourceDigest.provisioning, in: path), parity: parity)
-        }
         let roots =
             try Files.names(in: path).map { "\(folder)/\($0)" }.filter(materials.contains)
             + (exists("\(project)/\(sharedFolder)") ? [sharedFolder] : [])
@@ -115,17 +106,7 @@ package struct ProfileMaterials: Sendable, Equatable {
             return (root.isEmpty || isBelow(root)) && !path.hasSuffix(".md") && !isBelow(".gate")
                 && !isBelow("evidence") && path != "\(folder)/parity.yml"
         }
-        guard coversWholeFolder else {
-            return SourceDigest.provisioning.contains { isBelow("\(folder)/\($0)") }
-        }
         return isBelow(Self.sharedFolder)
             || (isBelow(folder) && !Self.unbound.contains { isBelow("\(folder)/\($0)") })
-    }
-
-    /// The `plays` digest, from the SHA-256 of each file that ``contains(_:)`` accepts, by its path in the project.
-    package func digest(of files: [String: String]) -> String {
-        guard !coversWholeFolder else { return SourceDigest.of(files) }
-        let relative = files.map { (String($0.key.dropFirst(folder.count + 1)), $0.value) }
-        return SourceDigest.of(Dictionary(uniqueKeysWithValues: relative))
     }
 }

@@ -5,8 +5,6 @@ package import Foundation
 /// It is the digest that this command prints in the base folder:
 /// `find PATHS -type f -not -path '*/__pycache__/*' | LC_ALL=C sort | xargs sha256sum | sha256sum`.
 package enum SourceDigest {
-    /// What configures the guests, below a profile's folder; a change to any of these makes it another lab.
-    package static let provisioning = ["plays", "inventory", "ansible.cfg", "app"]
     /// What runs the drills, below the checkout.
     package static let harness = ["Package.swift", "Sources"]
 

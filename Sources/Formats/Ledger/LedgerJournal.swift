@@ -20,8 +20,8 @@ package struct LedgerJournal: Sendable, Equatable {
     package private(set) var notes: [String] = []
     /// Whether the last line was cut off, by a killed client or a full disk; it is then ignored.
     package private(set) var isTorn = false
-    /// By store, the seconds that a backup may take to list its files; the default is for older journals without it.
-    private var listing = LedgerPlan.listingOfLab
+    /// By store, the seconds that a backup may take to list its files; the default is for stored journals that lack it.
+    private var listing = ["volume": 5.0]
 
     /// Reads a journal from its bytes.
     ///

@@ -12,8 +12,6 @@ package struct LedgerPlan: Sendable, Codable, Equatable {
     package var earlier: Range<Int>?
     /// The certificate authority for every TLS connection, a PEM file.
     package var authority: String
-    /// The file with the secrets, mode 0600; see ``LedgerCredentials``.
-    package var credentials: String
     /// How many milliseconds after the stop signal a client may go on writing to a store that has not acknowledged its
     /// last write.
     ///
@@ -25,31 +23,20 @@ package struct LedgerPlan: Sendable, Codable, Equatable {
     /// A file that may hold a time, in seconds since ``epoch``; a store last written before then gets a write at once.
     package var prompt: String?
     /// The stores to write to and read back.
-    package var stores: [StorePlan]
-    /// More stores, each with a name and settings of its own; `credentials` is read only for those of ``stores``.
-    package var clients: [StoreClientPlan]?
+    package var clients: [StoreClientPlan]
 
     /// Makes a plan; a client that begins a case writes from number 1.
     package init(
-        prefix: String, epoch: UInt64, first: Int = 1, authority: String, credentials: String,
-        lastTries: Int = 25_000, burst: String? = nil, stores: [StorePlan]
+        prefix: String, epoch: UInt64, first: Int = 1, authority: String,
+        lastTries: Int = 25_000, burst: String? = nil, clients: [StoreClientPlan]
     ) {
         self.prefix = prefix
         self.epoch = epoch
         self.first = first
         self.authority = authority
-        self.credentials = credentials
         self.lastTries = lastTries
         self.burst = burst
-        self.stores = stores
-    }
-
-    /// How many seconds `lab`'s off-site box may take to list the volume's files (`take_new` in its `offsite/pull`).
-    static let listingOfLab = [StoreKind.volume.rawValue: 5.0]
-
-    /// By store, the seconds that its backup may take to list its files; see ``LedgerLine/listing``.
-    package var listing: [String: Double] {
-        stores.contains { $0.store == .volume } ? Self.listingOfLab : [:]
+        self.clients = clients
     }
 
     /// The plan as JSON.

@@ -10,8 +10,6 @@ package struct StoreClientPlan: Sendable, Codable, Equatable {
         case git(url: String, user: String)
         /// Named entries of a collection behind an HTTP API.
         case http(url: String)
-        /// Links in the API of a URL shortener.
-        case links(url: String)
         /// Two commands for bash, which are run in a folder.
         case commands(write: String, readAll: String, folder: String)
     }

@@ -20,7 +20,7 @@ package struct Block: Sendable, Hashable {
     /// The languages whose blocks run under the standard reading.
     static let languages: Set<String> = ["sh", "bash", "shell"]
 
-    /// The placeholders in the script that wait for a value of the sandbox, in order, repeated ones included.
+    /// The placeholders in the script that have no value, in order, repeated ones included.
     ///
     /// The grammar is that of `PlaceholderScan`.
     var placeholders: [Placeholder] {
@@ -87,41 +87,6 @@ package struct Block: Sendable, Hashable {
         script.split(separator: "\n", omittingEmptySubsequences: false).enumerated().map {
             (firstLine + $0.offset, $0.element)
         }
-    }
-
-    /// The script with every placeholder replaced by its value.
-    ///
-    /// A value may contain only `A-Z a-z 0-9 . _ : / @ -` and must not begin with `-`, so that a shell takes it as one
-    /// plain word wherever it appears. Any other value is refused and never shown, since it may be a secret.
-    ///
-    /// - Throws: `RunbookError` with the line of each placeholder that has no value, or one that is refused.
-    func bound(with values: [String: String]) throws(RunbookError) -> String {
-        var problems: [RunbookProblem] = []
-        func problem(_ match: PlaceholderScan.Match, _ message: String) {
-            problems.append(RunbookProblem(file: file, line: firstLine + match.lineOffset, message: message))
-        }
-        let bytes = Array(script.utf8)
-        var bound: [UInt8] = []
-        var copied = 0
-        let isOpen = openness()
-        for match in PlaceholderScan(script).found
-        where match.isWellFormed && !settled.contains("<\(match.name)>") {
-            guard let value = values[match.name] else {
-                if isOpen(match.range) { problem(match, Placeholder.unbound("<\(match.name)>")) }
-                continue
-            }
-            guard Placeholder.isSafe(value) else {
-                problem(
-                    match,
-                    "placeholder <\(match.name)> is bound to a value that is not one plain word "
-                        + "of A-Z a-z 0-9 . _ : / @ -")
-                continue
-            }
-            bound += bytes[copied..<match.range.lowerBound] + Array(value.utf8)
-            copied = match.range.upperBound
-        }
-        guard problems.isEmpty else { throw RunbookError(problems) }
-        return String(decoding: bound + bytes[copied...], as: UTF8.self)
     }
 
     /// A range of the block's lines, counted from 0, as a new block.

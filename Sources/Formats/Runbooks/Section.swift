@@ -52,23 +52,23 @@ package struct Section: Sendable, Hashable {
 
     private var firstNestedLine: Int { subsections.first?.line ?? .max }
 
-    /// The section's steps with every placeholder replaced by its value.
+    /// The section's steps, if each of them can run.
     ///
-    /// - Throws: `RunbookError` with all problems at once, before anything runs: the section's own, placeholders
-    ///   without a value, and values that a shell would not take as one plain word.
-    package func boundSteps(with values: [String: String]) throws(RunbookError) -> [Step] {
+    /// - Throws: `RunbookError` with all problems at once, before anything runs: the section's own, and placeholders
+    ///   without a value.
+    package func runnableSteps() throws(RunbookError) -> [Step] {
         var problems = problems
-        var bound: [Step] = []
         // Steps can share a login, whose problems must be reported only once.
         var seen: Set<RunbookProblem> = []
-        for step in steps {
-            do throws(RunbookError) {
-                bound.append(try step.bound(with: values))
-            } catch {
-                problems += error.problems.filter { seen.insert($0).inserted }
+        for block in steps.filter({ $0.block != nil }).flatMap(\.blocks) {
+            for placeholder in block.placeholders {
+                let problem = RunbookProblem(
+                    file: block.file, line: placeholder.line,
+                    message: Placeholder.unbound("<\(placeholder.name)>"))
+                if seen.insert(problem).inserted { problems.append(problem) }
             }
         }
         guard problems.isEmpty else { throw RunbookError(problems) }
-        return bound
+        return steps
     }
 }

@@ -1,4 +1,4 @@
-/// Edited copies of a section, for controls and for cases in which a fault strikes again.
+/// Edited copies of a section, for controls.
 ///
 /// The remaining steps keep their line numbers. A note of the change is added at the end of the source, so that an
 /// edited copy never has the digest of the runbook's section.
@@ -24,35 +24,6 @@ extension Section {
             repeated.once = nil
             return section.changing(step, note: "line \(step.position) is repeated") { _ in repeated }
         }
-    }
-
-    /// A copy in which two steps have changed places.
-    package func swapping(_ one: Step, _ other: Step) -> Section {
-        guard let first = steps.firstIndex(of: one), let second = steps.firstIndex(of: other) else {
-            return self
-        }
-        var swapped = steps
-        swapped.swapAt(first, second)
-        return copy(
-            source: source + "<!-- changed: lines \(one.position) and \(other.position) swapped -->\n",
-            steps: swapped, subsections: subsections, problems: problems)
-    }
-
-    /// A copy in which a step comes right before another; unchanged if either is not among its steps.
-    package func moving(_ step: Step, before other: Step) -> Section {
-        guard let from = steps.firstIndex(of: step), step != other, steps.contains(other) else { return self }
-        var moved = steps
-        moved.remove(at: from)
-        moved.insert(step, at: moved.firstIndex(of: other) ?? from)
-        return copy(
-            source: source + "<!-- changed: line \(step.position) before line \(other.position) -->\n",
-            steps: moved, subsections: subsections, problems: problems)
-    }
-
-    /// A copy that ends after the first step whose item contains `words`; nil if there is none.
-    package func ending(after words: String) -> Section? {
-        guard let last = steps.firstIndex(where: { $0.item.contains(words) }) else { return nil }
-        return steps[(last + 1)...].reduce(self) { $0.removing(step: $1) }
     }
 
     /// A copy with the heading alone, and no steps.

@@ -56,17 +56,6 @@ package struct Step: Sendable, Hashable {
     /// The line by which steps are ordered: that of the script's first line, or the item's.
     package var position: Int { block?.firstLine ?? line }
 
-    /// The step with its placeholders replaced; throws as `Block.bound(with:)` does.
-    func bound(with values: [String: String]) throws(RunbookError) -> Step {
-        guard let block else { return self }
-        var step = replacing(script: try block.bound(with: values))
-        for (index, login) in logins.enumerated() {
-            guard let ssh = login.block else { continue }
-            step.logins[index].kind = .ssh(ssh.replacing(script: try ssh.bound(with: values)))
-        }
-        return step
-    }
-
     /// The step with another script on the same lines.
     func replacing(script: String) -> Step {
         var step = self

@@ -63,6 +63,8 @@ package struct Components {
             "vault.seal": VaultSeal.self,
             "disk.fill": DiskFill.self,
             "disk.read-only": DiskReadOnly.self,
+            "disk.slow": SlowDisk.self,
+            "disk.stuck": StuckDisk.self,
             "network.partition": NetworkPartition.self,
             "network.loss": NetworkLoss.self,
             "network.mtu": NetworkMTU.self,

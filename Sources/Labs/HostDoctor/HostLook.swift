@@ -13,29 +13,30 @@ struct HostLook {
     /// The memory that must be free before a sandbox starts.
     var neededMemoryMB: Int { machinesMB + LabPlan.hostReserveMB }
 
-    /// The programs that every sandbox needs, and what for.
-    private static let common = [
-        ("bwrap", "the isolation"), ("nsenter", "the isolation"), ("setpriv", "the isolation"),
-        ("socat", "the forwards"),
-        ("mmdebstrap", "the image"), ("ansible-playbook", "the plays"), ("openssl", "the plays"),
-        ("ssh", "the operator"),
-    ]
-    static let neededByVMs = [
+    /// A program, and what it is needed for.
+    typealias Need = (program: String, use: String)
+
+    static let neededByEveryLab: [Need] =
+        ["bwrap", "nsenter", "setpriv"].map { ($0, "the isolation") } + [
+            ("socat", "the forwards"), ("mmdebstrap", "the image"), ("ansible-playbook", "the plays"),
+            ("openssl", "the plays"), ("dnsmasq", "the lab's names"),
+        ] + ["ssh", "curl", "git", "jq", "psql"].map { ($0, "the operator") }
+    static let neededByDownloads: [Need] = [("squid", "downloads"), ("haproxy", "downloads")]
+    static let neededByVMs: [Need] = [
         ("qemu-system-\(Architecture.host.kernelName)", "the machines"), ("qemu-img", "their disks"),
         ("nbdkit", "their disks"),
     ]
-    static let neededByManifests = common + ["curl", "git", "jq", "psql"].map { ($0, "the operator") }
-    /// The programs that profile `lab` needs.
-    static let needed = neededByVMs + common
 
-    func programs(_ needed: [(String, String)]) -> [HostCheck] {
+    static func programs(_ needed: [Need], remedy: String = HostReport.setup) -> [HostCheck] {
         needed.map { name, use in
-            guard let found = find(name) else { return .missing(name, "not on PATH, needed for \(use)") }
+            guard let found = find(name) else {
+                return .missing(name, "not on PATH, needed for \(use)", remedy: remedy)
+            }
             return .good(name, found)
         }
     }
 
-    private func find(_ program: String) -> String? {
+    private static func find(_ program: String) -> String? {
         // Also search /usr/sbin: servers are there, and an ordinary user's PATH lacks that folder.
         let path = Settings.current.variables["PATH"] ?? ""
         let folders: [Substring] = path.split(separator: ":") + ["/usr/sbin"]
@@ -43,7 +44,7 @@ struct HostLook {
     }
 
     /// Opens a namespace with a bridge and a tap, because the programs may be installed and still not work here.
-    func namespaces(withTap: Bool = true) async -> HostCheck {
+    func namespaces(withTap: Bool) async -> HostCheck {
         let folder = "\(runs.root)/doctor-\(getpid())"
         defer { try? FileManager.default.removeItem(atPath: folder) }
         let startup =
@@ -60,46 +61,6 @@ struct HostLook {
         } catch {
             return .missing("namespaces", "\(error)")
         }
-    }
-
-    /// Whether the image can be built here.
-    ///
-    /// Its files have many owners, which an ordinary user has only in a user namespace.
-    func owners() async -> HostCheck {
-        guard !ImageRecipe.asRoot.isEmpty else { return .good("owners", "root can give files any owner") }
-        guard find("newuidmap") != nil else { return .missing("owners", "newuidmap is not on PATH") }
-        do {
-            let said = try await HostTrial.run(ImageRecipe.asRoot + ["true"], seconds: 30)
-            guard !said.succeeded else {
-                return .good("owners", "this user can give files other owners in a namespace")
-            }
-            guard said.exit != 128 + SIGKILL else {
-                return .missing(
-                    "owners", "`unshare` did not end in 30 s", remedy: "try again when the host is less busy")
-            }
-            // newuidmap says this if the user has no range of ids. Any other error means that the kernel refuses.
-            guard said.errorText.contains("no line matching user") else {
-                return .missing("owners", said.lastWords, remedy: HostRequirements.allowingNamespaces)
-            }
-            let first = Self.firstFreeOwner
-            let last = Self.firstFreeOwner + 65535
-            return .missing(
-                "owners", said.lastWords,
-                remedy: "sudo usermod --add-subuids \(first)-\(last) --add-subgids \(first)-\(last) "
-                    + NSUserName())
-        } catch {
-            return .missing("owners", "\(error)")
-        }
-    }
-
-    /// The first id after all ranges that other users were given (subuid(5)): users who share a range own each other's
-    /// files.
-    private static var firstFreeOwner: Int {
-        ["/etc/subuid", "/etc/subgid"].flatMap { file in
-            ((try? String(contentsOfFile: file, encoding: .utf8)) ?? "").split(separator: "\n").map { line in
-                line.split(separator: ":").dropFirst().compactMap { Int($0) }.reduce(0, +)
-            }
-        }.reduce(100_000, max)
     }
 
     var tunnels: HostCheck {

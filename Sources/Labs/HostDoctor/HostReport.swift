@@ -1,9 +1,11 @@
+import Basics
+import Boundary
 import ContainerProvider
 package import DrillEngine
 import DrillManifest
 import Foundation
 package import Machines
-package import ManifestLab
+import ManifestLab
 
 /// Everything that a sandbox needs from this host: what is there, and how to fix the rest.
 package struct HostReport: Sendable {
@@ -26,10 +28,9 @@ package struct HostReport: Sendable {
         return found.filter { $0 == Self.setup } + found.filter { $0 != Self.setup }
     }
 
-    /// Checks this host for a manifest's lab; it opens a namespace for a moment and changes nothing.
-    package static func check(for profile: ManifestProfile, in environment: DrillEnvironment) async
-        -> HostReport
-    {
+    /// Checks this host for one profile on one provider; it opens a namespace for a moment and changes nothing.
+    package static func check(for environment: DrillEnvironment) async -> HostReport {
+        let profile = environment.manifestProfile
         let host = HostLook(
             cache: environment.cache, runs: environment.runs,
             machinesMB: environment.provider.memoryMB(of: profile.plan))
@@ -37,19 +38,41 @@ package struct HostReport: Sendable {
         var findings = await environment.provider.hostChecks()
         // Plays that need no kernel run on containers first, whichever provider the drills use.
         if usesVMs, !profile.plan.playsNeedVMs { findings += await ContainerMachines().hostChecks() }
-        let ofProvider = findings.map { finding in
-            finding.remedy.map { HostCheck.missing(finding.name, finding.seen, remedy: $0) }
-                ?? .good(finding.name, finding.seen)
-        }
+        let ofProvider = findings.map(HostCheck.init)
         var limits = profile.plan.playsNeedVMs ? [] : [controllers]
         if !profile.plan.playsNeedVMs, let confined = HostCheck.appArmor() { limits.append(confined) }
-        let forDownloads = profile.manifest.downloads == nil ? [] : ["squid", "haproxy"]
-        let servers = [("dnsmasq", "the lab's names")] + forDownloads.map { ($0, "downloads") }
         return HostReport(
-            checks: host.programs(
-                HostLook.neededByManifests + servers + (usesVMs ? HostLook.neededByVMs : []))
+            checks: programs(for: environment)
                 + [await host.namespaces(withTap: usesVMs)] + ofProvider + limits
                 + (usesVMs ? [host.tunnels, host.acceleration] : []) + host.resources + [host.checkpoint])
+    }
+
+    /// Checks what every lab on containers needs, for a command outside a project.
+    package static func checkForAnyLab(cache: Cache, runs: RunFolders) async -> HostReport {
+        let host = HostLook(cache: cache, runs: runs, machinesMB: 0)
+        return HostReport(
+            checks: HostLook.programs(HostLook.neededByEveryLab) + [await host.namespaces(withTap: false)]
+                + (await ContainerMachines().hostChecks()).map(HostCheck.init) + host.resources)
+    }
+
+    /// Throws one error for a host that was not set up, before anything is downloaded or built.
+    package static func requireSetup(for environment: DrillEnvironment) throws {
+        guard !(environment.provider is NoMachines) else { return }
+        let hasIDs = (try? SubordinateIDs.current()) != nil
+        let ids: [HostCheck] = hasIDs ? [] : [.missing("subordinate user ids", "", remedy: setup)]
+        let report = HostReport(checks: programs(for: environment) + ids)
+        guard let remedy = report.remedies.last else { return }
+        let missing = report.checks.filter { $0.state == .missing }.map(\.name)
+        throw DrillError(
+            "this host is not set up: it lacks \(missing.inWords)",
+            next: "run `\(environment.checkout.isSourceOfThisProgram ? remedy : "drillctl setup")`")
+    }
+
+    private static func programs(for environment: DrillEnvironment) -> [HostCheck] {
+        let hasDownloads = environment.manifestProfile.manifest.downloads != nil
+        let usesVMs = environment.provider.capabilities.contains(.ownKernel)
+        return HostLook.programs(HostLook.neededByEveryLab + (hasDownloads ? HostLook.neededByDownloads : []))
+            + HostLook.programs(usesVMs ? HostLook.neededByVMs : [], remedy: "\(setup) PROVIDER=qemu")
     }
 
     /// Checks the cgroup controllers; missing ones are only a note, since most labs work without them.
@@ -61,16 +84,12 @@ package struct HostReport: Sendable {
         return .note(
             name, "\(obstacle), so k3s and memory limits need VMs", remedy: obstacle.remedy)
     }
+}
 
-    /// Checks this host for VMs with this much memory, whose profile builds its own image and has checked its own tools.
-    package static func check(forVMs machinesMB: Int, tools: HostCheck?, cache: Cache, runs: RunFolders) async
-        -> HostReport
-    {
-        let host = HostLook(cache: cache, runs: runs, machinesMB: machinesMB)
-        return HostReport(
-            checks: host.programs(HostLook.needed) + [
-                await host.namespaces(), await host.owners(), host.tunnels, host.acceleration,
-            ]
-                + host.resources + [tools, host.checkpoint].compactMap(\.self))
+extension HostCheck {
+    fileprivate init(_ finding: HostFinding) {
+        self =
+            finding.remedy.map { .missing(finding.name, finding.seen, remedy: $0) }
+            ?? .good(finding.name, finding.seen)
     }
 }

@@ -1,58 +1,102 @@
-package import DrillKit
-package import Evidence
+import Apply
+public import DrillKit
+import DrillRunner
+import Environments
+import Evidence
 import Foundation
-import Machines
-package import Testing
+public import Testing
 
-/// Runs one case of profile `lab` in a freshly restored lab and records its verdict as the test's result.
+/// Runs one case of the chosen profile in a freshly restored lab, and records its verdict as the test's result.
 ///
 /// The body calls the drill's methods in their order. Verdict and journal are attached to the test and written to
-/// `evidence/`. Any verdict but passed fails the test with the verdict's reason.
-package func drill(
-    _ name: String, case caseName: String, sourceLocation: SourceLocation = #_sourceLocation,
-    _ body: @Sendable (Drill) async throws -> Void
+/// `evidence/`. Any verdict but passed fails the test with the verdict's reason. A case that the provider cannot
+/// represent is cancelled, and the run's evidence lists it as not run.
+public func drill(
+    _ one: DrillCase, sourceLocation: SourceLocation = #_sourceLocation,
+    _ body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
 ) async throws {
-    let verdict = try await take(name, case: caseName, into: .verdicts, body)
-    if verdict.result != .passed {
-        Issue.record("\(verdict.result.rawValue): \(verdict.reason)", sourceLocation: sourceLocation)
+    TestFront.begin()
+    let runner = try TestFront.runner
+    if runner.environment.skipping(one) == nil { try await runner.environment.judge([one]) }
+    switch try await TestFront.lab(for: sourceLocation).run(one, body: body) {
+    case .notRun(let skipped):
+        try Test.cancel("\(skipped.words)", sourceLocation: sourceLocation)
+    case .ran(let verdict, let evidence):
+        try record(verdict, evidence, at: sourceLocation)
     }
 }
 
-/// Runs a drill in which something was changed on purpose, for controls: they expect it not to pass.
-///
-/// Any verdict is returned, and none fails the test. The evidence is kept apart, under `controls/`, because a control
-/// says something about the drill and not about the runbook.
-package func rehearse(
-    _ name: String, case caseName: String, control: String, adjust: (inout DrillPlan) -> Void,
-    _ body: @Sendable (Drill) async throws -> Void
-) async throws -> Verdict {
-    try await take(
-        name, case: "\(caseName) - \(control)", into: .controls, adjust: adjust, body)
+/// Runs a fidelity gate of the chosen profile in a freshly restored lab, and records its verdict as the test's result.
+public func check(_ gate: FidelityGate, sourceLocation: SourceLocation = #_sourceLocation) async throws {
+    TestFront.begin()
+    let (verdict, evidence) = try await TestFront.lab(for: sourceLocation).check(gate)
+    try record(verdict, evidence, at: sourceLocation)
 }
 
-private func take(
-    _ name: String, case label: String, into shelf: EvidenceShelf,
-    adjust: (inout DrillPlan) -> Void = { _ in }, _ body: @Sendable (Drill) async throws -> Void
-) async throws -> Verdict {
-    let bench = try LabBench.ofThisTest()
-    var plan = try await bench.workshop.environment.judgedPlan(drill: name, case: label)
-    plan.say = Workshop.announce
-    adjust(&plan)
-    let (verdict, evidence) = try await bench.workshop.fixture(bench.checkpoint).inFreshLab(
-        plan.label, in: .on(shelf)
-    ) {
-        try await Drill.run(plan, on: $0, draft: $1, body)
-    }
-    try attach(evidence)
-    return verdict
-}
-
-func attach(_ evidence: EvidenceCase) throws {
+private func record(_ verdict: Verdict, _ evidence: EvidenceCase, at location: SourceLocation) throws {
     let ledger = evidence.folder.appending(path: CaseFiles.ledger)
-    let files = FileManager.default.fileExists(atPath: ledger.path) ? [ledger] : []
-    for file in [evidence.verdictFile, evidence.journal.url] + files {
+    let ledgers = FileManager.default.fileExists(atPath: ledger.path) ? [ledger] : []
+    for file in [evidence.verdictFile, evidence.journal.url] + ledgers {
         let name = (evidence.folder.pathComponents.suffix(2) + [file.lastPathComponent]).joined(
             separator: "-")
         Attachment.record(Array(try Data(contentsOf: file)), named: name)
+    }
+    if verdict.result != .passed {
+        Issue.record(
+            "\(verdict.drill) / \(verdict.case) \(verdict.result.rawValue): \(verdict.reason)",
+            sourceLocation: location)
+    }
+}
+
+extension FidelityGate {
+    /// The chosen profile's gate of a name, as the argument of a test; none if the profile has no such gate.
+    public static func named(_ name: String) throws -> [FidelityGate] {
+        let gates = try TestFront.runner.environment.profile.gates.filter { $0.name == name }
+        if gates.isEmpty { try TestFront.refuseEmpty(name) }
+        return gates
+    }
+}
+
+extension DrillCase {
+    /// The cases of a drill in the chosen profile, as arguments of a test; none if the profile has no such drill.
+    ///
+    /// CASES narrows them down to those that it names, separated by semicolons. BAD_NIGHT=1 adds their variants.
+    ///
+    /// - Throws: `DrillError` if CASES names a case that does not exist, or `--filter` leaves nothing to drill.
+    public static func of(_ drill: String) throws -> [DrillCase] {
+        let cases = try TestFront.runner.chosen.cases.filter { $0.drill == drill }
+        if cases.isEmpty { try TestFront.refuseEmpty(drill) }
+        return try isLonghornChosen ? [] : cases
+    }
+
+    /// The cases of a drill, for a suite in `Longhorn`; none unless the Longhorn example is the chosen profile.
+    package static func ofLonghorn(_ drill: String) throws -> [DrillCase] {
+        guard try isLonghornChosen else { return [] }
+        let cases = try TestFront.runner.chosen.cases.filter { $0.drill == drill }
+        if cases.isEmpty { try TestFront.refuseEmpty(drill) }
+        return cases
+    }
+
+    /// Whether the chosen cases are those of the Longhorn example.
+    ///
+    /// - Throws: `DrillError` if they are not, and `--filter` leaves nothing else to drill.
+    package static func areOfLonghorn() throws -> Bool {
+        if try isLonghornChosen { return true }
+        try TestFront.refuseWithoutLonghorn()
+        return false
+    }
+
+    private static var isLonghornChosen: Bool {
+        get throws { try TestFront.runner.environment.checkout.isLonghornExample }
+    }
+
+    /// The cases of the chosen profile's drills, except for `drills`, which have suites of their own.
+    ///
+    /// CASES narrows them down, and so does the choice of `make drill`.
+    public static func ofDrills(except drills: [String]) throws -> [DrillCase] {
+        // `make drill` always runs this suite, so the run is concluded even if every other test is skipped.
+        TestFront.begin()
+        guard try !isLonghornChosen else { return [] }
+        return try TestFront.runner.chosen.cases.filter { !drills.contains($0.drill) }
     }
 }

@@ -1,8 +1,9 @@
-import DrillKit
 import DrillRunner
+import Environments
 import Evidence
 import Foundation
 import Machines
+import ManifestLab
 import Synchronization
 import Testing
 
@@ -32,21 +33,12 @@ enum TestFront {
 
     private static let hasNoLab = Atomic(false)
 
-    /// Suggests the quicker profile `cluster` if none is chosen; whether KVM works is known only once the image is built.
-    private static func offerCluster() {
-        guard (try? runner.environment.checkout.lacksChoiceOfProfile) == true else { return }
-        Reporter.shared.tell(
-            "this drills the default profile `lab`, on VMs. Without a working KVM, the first run takes 30 min or more. "
-                + "`make first-drill` chooses the quicker profile `cluster`.")
-    }
-
     /// Shows progress, ends the labs on Ctrl-C, and concludes when the process exits; further calls do nothing.
     static func begin() { _ = hasBegun }
 
     private static let hasBegun: Bool = {
         Reporter.shared.showCases()
         Interruption.watch()
-        offerCluster()
         announceAll()
         // Swift Testing has no call for the end of a run.
         return atexit { TestFront.conclude() } == 0
@@ -95,7 +87,9 @@ enum TestFront {
             suite, filters: filters, of: environment.profile, prefix: project.prefixOfDrillSuites
         ) {
             let clone = project.isLonghornExample ? (try? Checkout()) ?? project : project
-            return clone.profileNames.compactMap { try? clone.profile(named: $0, environment: [:]) }
+            return clone.profileNames.compactMap {
+                try? clone.profile(named: $0, as: Settings(variables: [:]))
+            }
         }
     }
 

@@ -18,8 +18,6 @@ package enum BoundaryError: Error, Sendable, CustomStringConvertible {
     case link(path: String)
     /// Something that a sandbox can write to could not be used; `code` is the system's `errno`, or 0 if there was none.
     case notShared(path: String, reason: String, code: Int32 = 0)
-    /// A line of `prod-networks.txt` names no network that could be prod's.
-    case badNetwork(path: String, line: Int, text: String, why: String)
 
     /// One line: what, where, and what to do next.
     package var description: String {
@@ -45,8 +43,6 @@ package enum BoundaryError: Error, Sendable, CustomStringConvertible {
                 + "what created the link in this one; \(WallRule.links.explanation)"
         case .notShared(let path, let reason, _):
             "\(path), where a sandbox can write, cannot be used: \(reason)"
-        case .badNetwork(let path, let line, let text, let why):
-            "\(path):\(line): `\(text)` \(why)"
         }
     }
 }

@@ -1,2 +1,2 @@
-// `eventually` and `inWords` were released as part of this module, and `import Boundary` still reaches them.
+// Nearly every user of this module also needs the basics, such as `DrillError`.
 @_exported public import Basics

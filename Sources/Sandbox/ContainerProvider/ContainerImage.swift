@@ -25,21 +25,11 @@ package struct ContainerImage: Sendable {
 
     /// Finds the builder's image in the cache, or builds it.
     package init(for builder: CheckpointBuilder) async throws {
-        guard let image = builder.image else {
-            throw MachineError(
-                "profile \(builder.plan.profile) builds its own image, which containers cannot boot",
-                next: "use the provider qemu")
-        }
-        try await self.init(image, for: builder, progress: builder.progress)
+        try await self.init(builder.image, for: builder, progress: builder.progress)
     }
 
     /// Finds another image for the builder's machines in the cache, or builds it.
     package init(_ image: DebianImage, for builder: CheckpointBuilder, progress: BringUp) async throws {
-        guard builder.plan.architecture == .host else {
-            throw MachineError(
-                "containers cannot run \(builder.plan.architecture.rawValue) on this host",
-                next: "use the provider qemu")
-        }
         try image.check()
         let ids = try SubordinateIDs.current()
         let maker = LayerMaker(cache: builder.cache, progress: progress, ids: ids)

@@ -61,7 +61,7 @@ actor ContainerMachine: SharedKernelMachine {
     }
 
     func replace(deadline: Duration) async throws {
-        try await wreck()
+        try await destroy()
         isPluggedIn = true
         try await boot(until: "ssh.service", deadline: deadline)
     }
@@ -88,7 +88,7 @@ actor ContainerMachine: SharedKernelMachine {
         self.process = nil
     }
 
-    func wreck() async throws {
+    func destroy() async throws {
         try await cutPower()
         await smallDisks.remove()
         smallDisks = SmallDisks()
@@ -180,12 +180,12 @@ actor ContainerMachine: SharedKernelMachine {
 
     // MARK: Pausing, and the network cable
 
-    func holdStill() async throws -> Int {
+    func pause() async throws -> Int {
         if isOn { try await setFrozen(true) }
         return 0
     }
 
-    func goOn() async { if isOn { try? await setFrozen(false) } }
+    func resume() async { if isOn { try? await setFrozen(false) } }
 
     func hang() async throws {
         guard isOn else { throw MachineError.isOff(name) }
@@ -303,7 +303,7 @@ actor ContainerMachine: SharedKernelMachine {
 
 /// What a container cannot do.
 extension ContainerMachine {
-    var screen: String { "" }
+    var console: String { "" }
     var isDiskBusy: Bool { false }
 
     func layOutSentinel() throws { throw lacks(.volatileDisk, to: "lose unflushed writes") }

@@ -22,7 +22,7 @@ package struct HumanTable: Sendable, Equatable {
         package var item: String
         /// How many minutes a person takes for it; they count towards recovery.
         package var minutes: Double
-        /// The manual action at the machines or the off-site disk, done before anything is typed; nil if there is none.
+        /// The manual action at the machines, done before anything is typed; nil if there is none.
         package var action: ManualAction?
         /// The prompts to answer; none for an item that is done without the shell.
         package var prompts: [Prompt]

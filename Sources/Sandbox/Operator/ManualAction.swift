@@ -8,20 +8,10 @@ package enum ManualAction: String, Sendable, CaseIterable {
     /// Replaces each machine whose light is off with a new one, whose disk holds only the lab's image and the operator's
     /// key, and notes the host key that its screen shows.
     case replace
-    /// Takes the disk out of the off-site box and plugs it into the operator's laptop.
+    /// Version 1 of `human.yml` has this action and the next two, so a file with them must open. No lab can do them.
     case fetchDisk = "fetch-disk"
-    /// Puts the disk back into the off-site box, and gives the box the noted host keys.
     case takeDiskBack = "take-disk-back"
-    /// Gives the off-site box the noted host keys.
     case tellBox = "tell-box"
-
-    /// Whether it changes a machine, rather than the off-site box.
-    package var isAtTheMachines: Bool {
-        switch self {
-        case .bringBack, .powerCycle, .replace: true
-        case .fetchDisk, .takeDiskBack, .tellBox: false
-        }
-    }
 }
 
 /// What the human saw and did on a manual action, for the journal.

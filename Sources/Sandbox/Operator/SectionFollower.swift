@@ -9,30 +9,29 @@ package enum SectionFollower {
     ///
     /// - Parameters:
     ///   - shell: A fresh shell; it cannot be used again after a failed step.
-    ///   - bindings: What the runbook's placeholders stand for.
     ///   - stepDeadline: How long one step may take; after it the shell is killed.
     ///   - errands: Runs the manual actions of the human's table.
     ///   - onEvent: Called for each event as it happens, in order.
     package static func follow(
-        _ section: Section, in shell: OperatorShell, human: SimulatedHuman, bindings: [String: String],
+        _ section: Section, in shell: OperatorShell, human: SimulatedHuman,
         stepDeadline: Duration, errands: ManualActionRunner? = nil, onEvent: (SectionEvent) -> Void = { _ in }
     ) async -> SectionOutcome {
         await follow(
-            section, in: shell, human: human, bindings: bindings, stepDeadline: stepDeadline,
+            section, in: shell, human: human, stepDeadline: stepDeadline,
             errands: errands,
             goesOn: { _ in true }, onEvent: onEvent)
     }
 
     /// Follows a section, but stops early if `goesOn`, called before each step with the number done, returns false.
     package static func follow(
-        _ section: Section, in shell: OperatorShell, human: SimulatedHuman, bindings: [String: String],
+        _ section: Section, in shell: OperatorShell, human: SimulatedHuman,
         stepDeadline: Duration, errands: ManualActionRunner?, goesOn: (Int) async -> Bool,
         onEvent: (SectionEvent) -> Void
     ) async -> SectionOutcome {
         var outcome = SectionOutcome(end: .followed, file: section.file, steps: [], humanMinutes: 0)
         let steps: [Step]
         do throws(RunbookError) {
-            steps = try section.boundSteps(with: bindings)
+            steps = try section.runnableSteps()
         } catch {
             outcome.end = .notRun(error.problems)
             return outcome

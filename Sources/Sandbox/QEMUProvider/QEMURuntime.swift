@@ -20,9 +20,9 @@ struct QEMURuntime: Runtime {
     /// Finds the installed QEMU, and the accelerator under which the image's kernel works faster.
     ///
     /// - Throws: ``MachineError`` when QEMU is not installed.
-    init(disks: some DiskSource, for builder: CheckpointBuilder) async throws {
-        let (blank, parts) = try await disks.blank()
-        let architecture = builder.plan.architecture
+    init(for builder: CheckpointBuilder) async throws {
+        let (blank, parts) = try await PackedDisks(builder: builder).blank()
+        let architecture = Architecture.host
         let acceleration = try await Accelerator.choose(
             architecture: architecture, image: blank.path,
             rememberedIn: "\(builder.cache.root)/accelerator-\(architecture.rawValue).json")

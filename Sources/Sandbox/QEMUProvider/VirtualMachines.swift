@@ -22,14 +22,14 @@ package struct VirtualMachines: Provider {
         do {
             return [HostFinding("QEMU", seen: try await Architecture.host.programVersion())]
         } catch {
-            return [HostFinding("QEMU", seen: "\(error)", remedy: "make setup")]
+            return [HostFinding("QEMU", seen: "\(error)", remedy: "make setup PROVIDER=qemu")]
         }
     }
 
     /// Finds or builds the checkpoint: the healthy lab with its memory, layered on the provisioned disks and the image.
     package func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint {
-        let disks = Self.disks(for: builder)
-        let runtime = try await QEMURuntime(disks: disks, for: builder)
+        let disks = PackedDisks(builder: builder)
+        let runtime = try await QEMURuntime(for: builder)
         let (provisioned, digests) = try await disks.provisioned(with: runtime)
         var key = CacheKey()
         // The key covers the disks as built, not their inputs: the checkpoint's overlays depend on these exact bytes.
@@ -52,16 +52,12 @@ package struct VirtualMachines: Provider {
 
     /// Whether the image's recipe and the plays are still those of the checkpoint.
     package func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool {
-        try Self.disks(for: builder).isCurrent(checkpoint)
+        try PackedDisks(builder: builder).isCurrent(checkpoint)
     }
 
     /// Boots machines from the image's disk.
     package func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox {
-        let runtime = try await QEMURuntime(disks: Self.disks(for: builder), for: builder)
+        let runtime = try await QEMURuntime(for: builder)
         return try await builder.boot(runtime, from: .image, purpose: purpose)
-    }
-
-    private static func disks(for builder: CheckpointBuilder) -> any DiskSource {
-        builder.image == nil ? RecipeDisks(builder: builder) : PackedDisks(builder: builder)
     }
 }

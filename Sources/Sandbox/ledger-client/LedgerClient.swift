@@ -15,7 +15,7 @@ struct LedgerClient {
     /// Runs `ledger-client write|read --plan FILE`.
     ///
     /// It exits with 0 when it was stopped or has read everything, with 64 for wrong usage, with 74 if the journal
-    /// cannot be written, and with 78 for a plan or credentials that cannot be used.
+    /// cannot be written, and with 78 for a plan or a secret that cannot be used.
     static func main() {
         let arguments = Array(CommandLine.arguments.dropFirst())
         guard arguments.count == 3, ["write", "read"].contains(arguments[0]), arguments[1] == "--plan" else {
@@ -28,10 +28,9 @@ struct LedgerClient {
         let lines = LineWriter(epoch: plan.epoch)
         let sessions: [StoreSession]
         do {
-            let builtIn = try plan.stores.map { try $0.client(decode(plan.credentials), of: plan) }
-            let named = try (plan.clients ?? []).map { (store: $0, secret: try $0.readSecret()) }
-            sessions = try (builtIn + named).map { store, secret in
-                let session = StoreSession(store: store, plan: plan, secret: secret, lines: lines)
+            sessions = try plan.clients.map { store in
+                let session = StoreSession(
+                    store: store, plan: plan, secret: try store.readSecret(), lines: lines)
                 // Opened once here to find out what is missing; each thread opens its own.
                 _ = try session.openClient()
                 return session
@@ -40,7 +39,7 @@ struct LedgerClient {
             fail("\(error)", status: 78)
         }
         let stop = arguments[0] == "write" ? StopSignal() : nil
-        lines.put(.began, prefix: plan.prefix, detail: arguments[0], listing: plan.listing, synced: true)
+        lines.put(.began, prefix: plan.prefix, detail: arguments[0], listing: [:], synced: true)
         let everyone = DispatchGroup()
         for session in sessions {
             everyone.enter()
@@ -62,7 +61,6 @@ struct LedgerClient {
         do {
             return try JSONDecoder().decode(Value.self, from: Data(contentsOf: URL(filePath: path)))
         } catch {
-            // The error's own text may quote the file, which may hold secrets.
             let what = error is DecodingError ? "is not valid" : "cannot be read"
             fail("\(path) \(what): expected a \(Value.self) as JSON", status: 78)
         }

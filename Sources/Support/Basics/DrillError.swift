@@ -3,13 +3,13 @@
 /// Its text has the same form as that of `MachineError`, but drills judge the two differently. A `DrillError` may
 /// describe the state of the lab, so a drill looks again or fails. A `MachineError` is about the machines themselves,
 /// and mostly the harness or its host is to blame.
-package struct DrillError: Error, CustomStringConvertible {
+public struct DrillError: Error, CustomStringConvertible {
     /// What failed and where.
-    package let what: String
+    public let what: String
     /// What was last seen.
-    package let lastSeen: String?
+    public let lastSeen: String?
     /// What the reader can do next.
-    package let next: String?
+    public let next: String?
     /// Whether something gave no answer in time, so that nothing was seen at all.
     package var isTimeout = false
     /// What has failed, in words that quote nothing from the lab.
@@ -18,14 +18,14 @@ package struct DrillError: Error, CustomStringConvertible {
     package var headline: String?
 
     /// Makes an error; empty observations are left out of its text.
-    package init(_ what: String, lastSeen: String? = nil, next: String? = nil) {
+    public init(_ what: String, lastSeen: String? = nil, next: String? = nil) {
         self.what = what
         self.lastSeen = lastSeen.flatMap { $0.isEmpty ? nil : $0 }
         self.next = next
     }
 
     /// The error in one line.
-    package var description: String { explanation.sentence }
+    public var description: String { explanation.sentence }
 }
 
 extension DrillError: Explained {

@@ -25,7 +25,7 @@ def test_the_isolation():
     couplings = (ROOT / "Tests/Swift/Boundary/Hostile/COUPLINGS.md").read_text()
     named = re.findall(r"`(\w+Tests\.\w+/\w+\()", couplings)
     run([*patterns_of("isolation"), *map(re.escape, named)])
-    subprocess.run(["Scripts/dev/wall-proof.py", ".build/events.jsonl", "Controls"], cwd=ROOT, check=True)
+    subprocess.run(["Scripts/dev/wall-proof.py", ".build/events.jsonl"], cwd=ROOT, check=True)
 
 
 @pytest.mark.parametrize(

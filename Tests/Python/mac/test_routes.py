@@ -22,7 +22,7 @@ def test_networks_of_manifests_and_lists_are_rejected_until_they_are_no_longer_l
             "infra/drills/a/profile.yml": "production:\n  networks:\n    - 192.168.0.0/16\n    - 2001:db8::/48\n",
             "infra/drills/b/profile.yml": 'production: {networks: "198.51.100.7"}  # one host\n',
             "infra/drills/c/profile.yml": "schema: 4\n",
-            "tool/Fixtures/lab/plays/prod-networks.txt": "# 10.0.0.0/8\n203.0.113.0/24 # office\n",
+            "tool/Fixtures/cluster/plays/prod-networks.txt": "# 10.0.0.0/8\n203.0.113.0/24 # office\n",
         },
     )
     script = "block infra tool; blocked; ip route get 192.168.5.2 >/dev/null; echo -; block tool gone; blocked"

@@ -92,7 +92,8 @@ def test_a_run_that_fails_after_its_verdicts_does_not_pass(mac):
 
 
 def test_a_drill_of_another_lab_does_not_pass(mac):
-    assert "profile cluster has no TotalLoss" in swift_test(mac, "TotalLoss", status=1)
+    write(mac.checkout, {".drill-profile": "k3s-longhorn\n"})
+    assert "profile k3s-longhorn has no GitDamage" in swift_test(mac, "GitDamage", status=1)
 
 
 def test_the_drills_of_longhorn_run_only_with_their_profile(mac):

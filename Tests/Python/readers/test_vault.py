@@ -1,4 +1,4 @@
-"""With Vault, and with OpenBao, which `make setup` installs and which has Vault's API."""
+"""With Vault, and with OpenBao, which the set-up for tests installs and which has Vault's API."""
 
 import json
 from random import Random

@@ -45,7 +45,7 @@ def conda():
 
 @pytest.fixture(scope="session")
 def openbao():
-    """`make setup` installs it."""
+    """`Scripts/setup.sh --tests` installs it."""
     return max(TOOLS.glob("openbao-*[0-9]/bao"))
 
 

@@ -82,7 +82,7 @@ struct Siege {
             in: namespace, root: OperatorRoot(home: home), folder: folder + "/steps")
         let outcome = try await OperatorShell.with(launch) { shell in
             await SectionFollower.follow(
-                runbook.sections[0], in: shell, human: human, bindings: [:], stepDeadline: .seconds(240))
+                runbook.sections[0], in: shell, human: human, stepDeadline: .seconds(240))
         }
         guard outcome.message == nil, let step = outcome.steps.first else {
             throw ArenaError("the steps: \(outcome.message ?? "none") \(outcome.steps.map(\.stderr))")

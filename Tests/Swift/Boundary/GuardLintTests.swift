@@ -17,7 +17,7 @@ import Testing
             atPath: folder + "/tasks", withIntermediateDirectories: true)
         try play.write(toFile: folder + "/a.yml", atomically: true, encoding: .utf8)
         try guardTask?.write(toFile: folder + "/tasks/guard.yml", atomically: true, encoding: .utf8)
-        let script = URL(filePath: Playing.lab).appending(path: "../../Scripts/guarded-plays.py").path
+        let script = "\(Playing.checkout)/Scripts/guarded-plays.py"
         // Ansible creates its folders on import, by default below HOME. That is /tmp here, where the first user would
         // own them.
         return try await HostCommand.run(

@@ -1,5 +1,4 @@
 import Boundary
-import Foundation
 import Testing
 
 /// Runs real plays with the guard inside a sandbox.
@@ -28,30 +27,5 @@ import Testing
         )
         .run(at: place)
         #expect(exit == 0 && said.contains(Self.played), "\(said)")
-    }
-
-    /// Runs every play of the lab with its real inventory, but only the guard of each.
-    @Test func letsTheLabsOwnPlaysThrough() async throws {
-        try await withNamespace { _, folder in
-            let safe = "\(folder)/safe"
-            try FileManager.default.createDirectory(atPath: safe, withIntermediateDirectories: true)
-            try #"{"root_token": "none"}"#.write(
-                toFile: "\(safe)/shares.json", atomically: true, encoding: .utf8)
-            let mounts = [
-                Mount(source: Playing.lab, target: "/profile"), Mount(source: safe, target: "/safe"),
-                Playing.collections,
-            ]
-            let result = try await withNamespace(mounts: mounts) { namespace, _ in
-                try await namespace.run(
-                    [
-                        "ansible-playbook", "-i", "/profile/inventory/sandbox/hosts.yml",
-                        "/profile/plays/site.yml", "--tags", "the-guard-alone",
-                    ], environment: ["ANSIBLE_CONFIG": "/profile/ansible.cfg"], deadline: .seconds(600))
-            }
-            #expect(result.succeeded, "\(result.text)\(result.errorText)")
-            let guards = result.text.split(separator: "\n").filter { $0.hasPrefix("TASK [Abort on a prod") }
-            let plays = result.text.split(separator: "\n").filter { $0.hasPrefix("PLAY [") }
-            #expect(guards.count == plays.count && plays.count > 10)
-        }
     }
 }

@@ -10,16 +10,10 @@ enum PlayPlace: String, CaseIterable, Sendable {
     case `operator`
 }
 
-/// Runs `ansible-playbook` for real, in a folder with the lab's task for the guard.
+/// Runs `ansible-playbook` for real, in a folder with the task for the guard.
 struct Playing {
-    /// The folder of the checkout with the lab's plays.
-    static let lab = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent()
-        .deletingLastPathComponent().appending(path: "Fixtures/lab").path
-
-    /// The guard's collection, where a sandbox has it.
-    static let collections = Mount(
-        source: URL(filePath: lab).appending(path: "../../Ansible").standardized.path, target: "/collections")
+    static let checkout = URL(filePath: #filePath).appending(path: "../../../..").standardized.path
+    private static let collection = "\(checkout)/Ansible/ansible_collections/recovery_drills/guard"
 
     /// A name that resolves to an address of prod, which the guard must notice.
     private static let names = ["shop": "192.168.1.202"]
@@ -41,14 +35,14 @@ struct Playing {
             switch place {
             case .sandbox:
                 result = try await withNamespace(
-                    hosts: Self.names, mounts: [Mount(source: folder, target: "/play"), Self.collections],
+                    hosts: Self.names, mounts: [Mount(source: folder, target: "/play")],
                     prod: Self.nobodys
                 ) { inner, _ in
                     try await inner.run(
                         command(in: "/play"), environment: environment, deadline: Self.timeout)
                 }
             case .operator:
-                let root = OperatorRoot(home: folder, mounts: [Self.collections], environment: environment)
+                let root = OperatorRoot(home: folder, environment: environment)
                 result = try await HostCommand.run(
                     namespace.operatorCommand(root, command(in: "/home/operator")), deadline: Self.timeout)
             }
@@ -59,7 +53,6 @@ struct Playing {
     private var environment: [String: String] {
         [
             "ANSIBLE_LOCAL_TEMP": "/tmp/ansible", "ANSIBLE_NOCOLOR": "1",
-            "ANSIBLE_COLLECTIONS_PATH": "/collections",
         ]
     }
 
@@ -69,10 +62,8 @@ struct Playing {
 
     private func write(into folder: String) throws {
         let manager = FileManager.default
-        try manager.createDirectory(atPath: folder, withIntermediateDirectories: true)
-        for part in ["tasks", "prod-networks.txt"] {
-            try manager.copyItem(atPath: "\(Self.lab)/plays/\(part)", toPath: "\(folder)/\(part)")
-        }
+        try manager.copyItem(atPath: "\(Self.collection)/standalone", toPath: folder)
+        try manager.copyItem(atPath: "\(Self.collection)/plugins/action", toPath: "\(folder)/action_plugins")
         let play = """
             - hosts: all
               gather_facts: false

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Prod addresses") struct ProdAddressesTests {
     /// Prod's addresses for an operator who has added two networks.
-    static let prod = try? ProdAddresses.lab.adding("203.0.113.0/24\n2001:db8:17::/48\n")
+    static let prod = try? ProdAddresses(networks: ["203.0.113.0/24", "2001:db8:17::/48"])
     static let nodes: [UInt32] = [0xC0A8_01C9, 0xC0A8_01CA, 0xC0A8_01CB]
 
     /// Texts in which an address may stand; `#` marks the place.
@@ -89,7 +89,7 @@ import Testing
     }
 
     @Test func aStarBehindAHexadecimalNumberIsARange() throws {
-        let prod = try ProdAddresses.lab.adding("172.26.0.0/16")
+        let prod = try ProdAddresses(networks: ["172.26.0.0/16"])
         #expect(prod.finding(in: "nmap 0xac.0x1a.*") != nil)
     }
 }

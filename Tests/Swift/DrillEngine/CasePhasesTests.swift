@@ -49,8 +49,8 @@ struct CasePhasesTests {
 
     @Test func `what is declared or switched off is in the verdict`() async throws {
         let (verdict, done) = try await FakeLab.drill("rm broken cron.service") { scenario, _ in
-            scenario.rules?.mayDiffer = ["box: unit cron.*"]
-            scenario.rules?.skipRestart = "It takes an hour."
+            scenario.rules.mayDiffer = ["box: unit cron.*"]
+            scenario.rules.skipRestart = "It takes an hour."
         }
         #expect(verdict.result == .passed && done == "backup backup")
         #expect(verdict.survey?.declared == ["box: unit cron.service no longer runs"])
@@ -115,7 +115,7 @@ struct CasePhasesTests {
         let (refused, _) = try await FakeLab.drill(restore)
         #expect(refused.result == .failed && refused.reason.contains("has no `discards: [rows]`"))
         let (allowed, _) = try await FakeLab.drill(restore) { scenario, _ in
-            scenario.rules?.discards = ["rows"]
+            scenario.rules.discards = ["rows"]
         }
         #expect(allowed.result == .passed && allowed.ledger.conceded > 1, "\(allowed.reason)")
     }

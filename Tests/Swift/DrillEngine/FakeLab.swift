@@ -16,7 +16,7 @@ import Surveys
 ///
 /// It is healthy while there is no file `broken`. Each `*.service` is a unit that runs, and `rows` is its store. A boot runs
 /// `boot.sh`. The file `done` lists its backups and boots.
-struct FakeLab: SurveyedSystem, Baseline {
+struct FakeLab: RunningLab, Baseline {
     /// How long a look at its files takes while it is broken.
     static let lookSeconds = 0.3
 
@@ -91,7 +91,7 @@ struct FakeLab: SurveyedSystem, Baseline {
             text: "## Fix\n\n1. [AGENT] Fix it.\n\n   ```sh\n   \(block)\n   ```\n", name: "R.md")
         var plan = DrillPlan(
             drill: "Broken", caseName: "one", section: try runbook.section(titled: "Fix"),
-            row: try RecoveryMap(text: map, name: "M").rows[0], bindings: [:], human: .empty,
+            row: try RecoveryMap(text: map, name: "M").rows[0], human: .empty,
             stepDeadline: .seconds(60))
         plan.settling = .milliseconds(100)
         return plan
@@ -99,8 +99,7 @@ struct FakeLab: SurveyedSystem, Baseline {
 
     private static func open(in folder: String) async throws -> Sandbox {
         var plan = LabPlan(
-            profile: "fake", folder: "\(folder)/empty", architecture: .host, machines: [], diskMB: 1,
-            forwards: [])
+            profile: "fake", folder: "\(folder)/empty", machines: [], diskMB: 1)
         plan.production = ["192.0.2.1/32"]
         let claim = try await Claim.take(
             runs: .open(environment: ["DRILL_RUNS": "\(folder)/runs"]), plan: plan, purpose: "a test",
@@ -138,7 +137,6 @@ struct FakeLab: SurveyedSystem, Baseline {
         scenario.backup = .init(stores: ["rows"], productionInterval: nil) {
             try await shell("cat rows >copy; echo backup >>done")
         }
-        scenario.rules = RecoveryRules()
         return scenario
     }
 
@@ -177,6 +175,14 @@ struct FakeLab: SurveyedSystem, Baseline {
     func answers(to questions: Questionnaire, healthyFor seconds: Double?) throws -> Answers {
         throw NotYet("a fake lab has no clients")
     }
+    func brokenServices(since seconds: Double) -> [BrokenService] { [] }
+    func lack(shownBy step: StepRecord) -> Explanation? { nil }
+    func probeWithoutMachine() -> (probe: String, machine: String)? { nil }
+    func pendingPods(since seconds: Double) -> [String] { [] }
+    func likelyCauses(of failure: String, since seconds: Double) -> [String] { [] }
+    func remadeFiles(in trial: RemakeTrial) -> Set<String> { [] }
+    func perform(_ restart: PlainRestart) throws { throw NotYet("a fake lab restarts no service") }
+    func memoryPeaks() -> [String: Double] { [:] }
     func isStillHealthy() async -> Bool { (try? await becomesHealthy(within: .zero)) != nil }
     func status() -> String { "" }
     func baseline() -> any Baseline { self }

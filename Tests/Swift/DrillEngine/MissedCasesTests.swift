@@ -28,7 +28,7 @@ import Testing
             drill: "VaultSeal", caseName: name,
             section: try Runbook(text: "# R\n\n## Sealed\n\n- [AGENT] Look.\n", name: "R")
                 .section(titled: "Sealed"),
-            row: try RecoveryMap(text: map, name: "M").rows[0], bindings: [:], human: .empty,
+            row: try RecoveryMap(text: map, name: "M").rows[0], human: .empty,
             stepDeadline: .seconds(1))
     }
 

@@ -84,9 +84,9 @@ struct MutationTests {
             func confirm() -> String { "seen" }
         }
         var scenario = Scenario(fault: Nothing()) { [:] }
-        scenario.lossNotice = .init(words: "LOST")
-        #expect(Mutation.emptySection.applied(to: scenario).lossNotice == nil)
-        #expect(Mutation.none.applied(to: scenario).lossNotice?.words == "LOST")
+        scenario.mustReport = "LOST"
+        #expect(Mutation.emptySection.applied(to: scenario).mustReport == nil)
+        #expect(Mutation.none.applied(to: scenario).mustReport == "LOST")
     }
 
     @Test func aControlMustComeOutForTheRightReason() {

@@ -1,23 +1,19 @@
 import DrillEngine
 import Foundation
-import Machines
 import Testing
+
+@testable import Machines
 
 /// What a process can tell about a sandbox that another process owns.
 @Suite struct SandboxRollTests {
-    @Test func namesTheMachinesThatHaveADisk() throws {
+    @Test func namesTheMachinesOfTheLease() throws {
         let root = NSTemporaryDirectory() + "roll-\(UInt32.random(in: .min ... .max))"
         defer { try? FileManager.default.removeItem(atPath: root) }
         let runs = try RunFolders.open(environment: ["DRILL_RUNS": root])
-        for folder in ["shared/pi2", "shared/pi1", "shared/forward", "safe"] {
-            try FileManager.default.createDirectory(
-                atPath: "\(root)/s-4f2a/\(folder)", withIntermediateDirectories: true)
-        }
-        for machine in ["pi1", "pi2"] {
-            try Data().write(to: URL(filePath: "\(root)/s-4f2a/shared/\(machine)/overlay.qcow2"))
-        }
+        let lease = try Lease.take(in: runs, purpose: "a test", profile: "cluster", machines: ["pi2", "pi1"])
+        defer { lease.release() }
         let roll = SandboxRoll(runs: runs)
-        #expect(roll.entries.map(\.id) == ["s-4f2a"])
+        #expect(roll.entries.map(\.id) == [lease.id])
         #expect(roll.entries.first?.machines == ["pi1", "pi2"])
     }
 }

@@ -9,8 +9,7 @@ import Testing
         "Fixtures/cluster/gitops/vault/values.yaml", "Fixtures/cluster/CLUSTER_RECOVERY.md",
         "Fixtures/cluster/parity.yml", "Fixtures/cluster/mine/notes",
         "Fixtures/cluster/app/__pycache__/a.pyc",
-        "Fixtures/lab/profile.yml", "Fixtures/lab/plays/site.yml", "Fixtures/lab/inventory/hosts.yml",
-        "Fixtures/lab/ansible.cfg", "Fixtures/lab/app/app.py", "Fixtures/lab/human.yml",
+        "Fixtures/other/profile.yml", "Fixtures/other/plays/site.yml",
     ]
     private let scratch: Scratch
 
@@ -34,29 +33,23 @@ import Testing
         ("Fixtures/cluster/gitops/vault/values.yaml", true), ("Fixtures/cluster/new/file", true),
         ("Ansible/plugins/guard.py", true), ("Fixtures/cluster/CLUSTER_RECOVERY.md", false),
         ("Fixtures/cluster/mine/notes", false), ("Fixtures/cluster/app/__pycache__/a.pyc", false),
-        ("Fixtures/lab/plays/site.yml", false), ("Fixtures/cluster-two/profile.yml", false),
+        ("Fixtures/other/plays/site.yml", false), ("Fixtures/cluster-two/profile.yml", false),
     ])
-    func `binds a profile with a manifest to its folder and the collection`(path: String, isBound: Bool)
+    func `binds a profile to its folder and the collection`(path: String, isBound: Bool)
         throws
     {
         let before = try digests("cluster")
         try write("edited", to: path)
         #expect(try (digests("cluster") != before) == isBound)
-        #expect(ProfileMaterials(folder: "Fixtures/cluster", hasManifest: true).contains(path) == isBound)
+        #expect(ProfileMaterials(folder: "Fixtures/cluster").contains(path) == isBound)
     }
 
-    @Test func `keeps the digest of lab`() throws {
-        let released = try SourceDigest.of(
-            SourceDigest.provisioning, in: "\(scratch.folder.path)/Fixtures/lab")
-        #expect(try digests("lab").plays == released)
-    }
-
-    @Test(arguments: ["lab", "cluster"])
+    @Test(arguments: ["other", "cluster"])
     func `gives one digest from the disk and from a list of files`(profile: String) throws {
-        let materials = ProfileMaterials(folder: "Fixtures/\(profile)", hasManifest: true)
+        let materials = ProfileMaterials(folder: "Fixtures/\(profile)")
         let listed = Self.files.filter(materials.contains).map {
             ($0, SourceDigest.of(content: Data($0.utf8)))
         }
-        #expect(try digests(profile).plays == materials.digest(of: Dictionary(uniqueKeysWithValues: listed)))
+        #expect(try digests(profile).plays == SourceDigest.of(Dictionary(uniqueKeysWithValues: listed)))
     }
 }

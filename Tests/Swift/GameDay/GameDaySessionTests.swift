@@ -1,6 +1,7 @@
-import DrillKit
+import Environments
 import Evidence
 import Foundation
+import ManifestLab
 import Report
 import Runbooks
 import Synchronization
@@ -35,7 +36,7 @@ final class GameDaySessionTests: Sendable {
             (record.gameDay, record.profile) = (settings.gameDay, settings.profile)
             let run = try self.store.openRun(record)
             for one in try selection.choose(
-                from: self.checkout.profile(named: settings.profile ?? "", environment: [:])
+                from: self.checkout.profile(named: settings.profile ?? "", as: Settings(variables: [:]))
             ).cases {
                 self.asked.withLock { $0.append("\(settings.provider ?? ""): \(one.name)") }
                 var verdict = Verdict(drill: one.drill, case: one.name)
@@ -99,13 +100,6 @@ final class GameDaySessionTests: Sendable {
         let ended = try await hold(plan)
         #expect(ended.asked == ["containers: all at once", "containers: with a webhook deadlock"])
         #expect(ended.closing.allPassed && ended.closing.lines[0][3] == "2 of 4 passed, 2 not run")
-    }
-
-    @Test func `on containers, a profile that needs VMs is listed as not run`() async throws {
-        var plan = GameDayPlan(try RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: "lab"))
-        plan.use(only: try Providers.named("containers"), for: [try checkout.profile(named: "lab")])
-        let ended = try await hold(plan)
-        #expect(ended.asked.isEmpty && Set(ended.closing.lines.map { $0[2] }) == ["not run"])
     }
 
     @Test func `going on with one provider does not hide a failure on the other`() async throws {

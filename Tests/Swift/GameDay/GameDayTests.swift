@@ -1,4 +1,4 @@
-import DrillKit
+import Environments
 import Evidence
 import Foundation
 import Machines

@@ -7,7 +7,7 @@ import Testing
 
 /// `Apply` and the fidelity gates, where the policy asks for them.
 struct ChecksTests {
-    private static let play = "Fixtures/lab/plays/vault.yml"
+    private static let play = "Fixtures/cluster/plays/vault.yml"
     private static let files: [Material: String] = [.plays: "head"]
 
     private static func configuration(_ checks: String) throws -> GateConfiguration {
@@ -19,7 +19,7 @@ struct ChecksTests {
     )
         -> ProvenVerdict
     {
-        var verdict = ProvenVerdict(run: "r2", profile: "lab", drill: name, case: "any")
+        var verdict = ProvenVerdict(run: "r2", profile: "cluster", drill: name, case: "any")
         verdict.changeCase = changeCase
         (verdict.kind, verdict.appliedTo) = name == "Apply" ? (.apply, "base") : (.gate, nil)
         (verdict.result, verdict.dirty, verdict.materials, verdict.isolationProblem) = (
@@ -41,7 +41,7 @@ struct ChecksTests {
             now: Facts.now
         ) { Facts.materials($0, touching: [path], sections: "") }
         gate.isOutcomeApproved = isApproved
-        gate.profiles = ["lab": ProfileDigests(head: Self.files, base: "base")]
+        gate.profiles = ["cluster": ProfileDigests(head: Self.files, base: "base")]
         return try gate.decide(
             ChangeDiff(
                 diff:
@@ -50,12 +50,12 @@ struct ChecksTests {
     }
 
     @Test func `are wanted beside the drills, and the refusal says how to get them`() throws {
-        let configuration = try Self.configuration("{lab: {vault: [Apply, Canary], postgres: [Plan]}}")
+        let configuration = try Self.configuration("{cluster: {vault: [Apply, Canary], postgres: [Plan]}}")
         let refused = try decide(Self.play, by: configuration, checks: [])
         #expect(refused.drills.filter { !$0.missing.isEmpty }.map(\.drill) == ["Apply", "Canary"])
         #expect(
             NextSteps.lines(for: refused, under: configuration, digest: nil, base: "c0ffee") == [
-                "commit everything, then: drillctl apply --base c0ffee --profile lab",
+                "commit everything, then: drillctl apply --base c0ffee --profile cluster",
                 "commit everything, then: make drill FILTER='Canary'",
                 "or add --run to `drillctl gate`, which does all of that",
             ])
@@ -76,7 +76,7 @@ struct ChecksTests {
             }
         }
         let decision = try decide(
-            Self.play, by: Self.configuration("{lab: {vault: [Apply]}}"), checks: [verdict])
+            Self.play, by: Self.configuration("{cluster: {vault: [Apply]}}"), checks: [verdict])
         #expect(
             decision.allReasons.count == 1 && decision.allReasons[0].contains(words), "\(decision.allReasons)"
         )
@@ -84,7 +84,7 @@ struct ChecksTests {
 
     @Test(arguments: [("false", 0), ("true", 0), ("[drills]", 0), ("[Apply]", 2)])
     func `the variants of a change are wanted only by name`(policy: String, missing: Int) throws {
-        let configuration = try Self.configuration("{lab: {vault: [Apply]}}\nbadNightMustPass: \(policy)")
+        let configuration = try Self.configuration("{cluster: {vault: [Apply]}}\nbadNightMustPass: \(policy)")
         func lacking(with variants: [Verdict.ChangeVariant]) throws -> Int? {
             let checks =
                 [Self.passed("Apply")] + variants.map { Self.passed("Apply", as: ChangeCase(variant: $0)) }
@@ -102,7 +102,7 @@ struct ChecksTests {
     )
         throws
     {
-        let configuration = try Self.configuration("{lab: {vault: [Apply]}}\nbadNightMustPass: \(policy)")
+        let configuration = try Self.configuration("{cluster: {vault: [Apply]}}\nbadNightMustPass: \(policy)")
         let fast = Self.passed("Apply") {
             $0.change = .init()
             $0.change?.onlyApps = ["shop"]
@@ -114,7 +114,8 @@ struct ChecksTests {
         let advice = NextSteps.lines(for: decision, under: configuration, digest: nil, base: "c0ffee")
         #expect(decision.drills.first { $0.drill == "Apply" }?.missing.isEmpty == isEnough)
         #expect(
-            advice.contains { $0.hasSuffix("apply --base c0ffee --profile lab --bad-night") } == !isEnough)
+            advice.contains { $0.hasSuffix("apply --base c0ffee --profile cluster --bad-night") } == !isEnough
+        )
     }
 
     @Test(arguments: [(true, false), (false, false), (true, true)])
@@ -122,7 +123,7 @@ struct ChecksTests {
         throws
     {
         let configuration = try Self.configuration(
-            "{lab: {vault: [Apply, Canary]}}\nbadNightMustPass: [Apply]")
+            "{cluster: {vault: [Apply, Canary]}}\nbadNightMustPass: [Apply]")
         let verdict = Self.passed("Apply") {
             $0.change = .init()
             $0.change?.changesNothing = changesNothing
@@ -148,7 +149,8 @@ struct ChecksTests {
     private static let onRealData = ChangeCase(afterDrill: "RealBackup")
 
     private func decide(_ checks: ProvenVerdict..., policy: String = "") throws -> Decision {
-        try decide(Self.play, by: Self.configuration("{lab: {vault: [Apply]}}\n\(policy)"), checks: checks)
+        try decide(
+            Self.play, by: Self.configuration("{cluster: {vault: [Apply]}}\n\(policy)"), checks: checks)
     }
 
     @Test(arguments: ["head", "without the comment"])
@@ -191,7 +193,7 @@ struct ChecksTests {
         let refused = try decide(touching)
         #expect(
             try NextSteps.lines(for: refused, under: Self.configuration("{}"), digest: nil).first
-                == "commit everything, then: drillctl apply --base BASE --profile lab --after RealBackup")
+                == "commit everything, then: drillctl apply --base BASE --profile cluster --after RealBackup")
         #expect(try decide(touching, Self.passed("Apply", as: Self.onRealData)).isAccepted)
         #expect(try decide(Self.passed("Apply")).isAccepted)
         let policy = "realBackupsMustPass: false"
@@ -221,7 +223,7 @@ struct ChecksTests {
 
     @Test(arguments: [true, false])
     func `a Parity counts only with the facts of production`(hasFacts: Bool) throws {
-        let configuration = try Self.configuration("{lab: {vault: [Parity]}}")
+        let configuration = try Self.configuration("{cluster: {vault: [Parity]}}")
         let parity = Self.passed("Parity") { $0.hasProductionFacts = hasFacts }
         let obstacles = try decide(Self.play, by: configuration, checks: [parity]).drills.flatMap(\.cases)
             .flatMap(\.obstacles)
@@ -274,7 +276,7 @@ struct ChecksTests {
     }
 
     @Test func `a fidelity gate stands for a class without a drill`() throws {
-        let configuration = try Self.configuration("{lab: {dns: [Plan]}}")
+        let configuration = try Self.configuration("{cluster: {dns: [Plan]}}")
         let refused = try decide("README.md", by: configuration, checks: [], asked: [.dns])
         #expect(refused.reasons.isEmpty && refused.drills.map(\.drill) == ["Plan"] && !refused.isAccepted)
         let without = try decide(
@@ -286,13 +288,15 @@ struct ChecksTests {
         let configuration = try Facts.readConfiguration(changing: "parity.yml") {
             $0.replacing(#"["node lost*","#, with: #"["*","#)
         }
-        let decision = try decide("Fixtures/lab/plays/volume.yml", by: configuration, checks: [])
+        let decision = try decide("Fixtures/cluster/plays/volume.yml", by: configuration, checks: [])
         #expect(
-            decision.reasons == ["class storage needs the real Longhorn, which profile lab does not have"])
+            decision.reasons == ["class storage needs the real Longhorn, which profile cluster does not have"]
+        )
     }
 
     @Test(arguments: [
-        ("{lab: {vault: [Canery]}}", "Canary"), ("{lab: {valut: []}}", "vault"), ("{lob: {}}", "profile lob"),
+        ("{cluster: {vault: [Canery]}}", "Canary"), ("{cluster: {valut: []}}", "vault"),
+        ("{lob: {}}", "profile lob"),
     ])
     func `a misspelt name is refused, since it would ask for nothing`(checks: String, words: String) {
         let error = #expect(throws: GateError.self) { try Self.configuration(checks) }
@@ -301,7 +305,7 @@ struct ChecksTests {
 
     @Test func `the drills of what a change has touched are required too, and its effects are shown`() throws
     {
-        let configuration = try Self.configuration("{lab: {vault: [Apply]}}")
+        let configuration = try Self.configuration("{cluster: {vault: [Apply]}}")
         let usual = try decide(Self.play, by: configuration, checks: [Self.passed("Apply")]).drills.map(
             \.drill)
         let other = try #require(configuration.map.rows.first { !usual.contains($0.drill) }).drill
@@ -323,7 +327,7 @@ struct ChecksTests {
         change.mayDiffer = ["db: table old"]
         change.effects = [.init(.declared, "db: table old", "dropped")]
         let decision = try decide(
-            Self.play, by: Self.configuration("{lab: {vault: [\(check)]}}"),
+            Self.play, by: Self.configuration("{cluster: {vault: [\(check)]}}"),
             checks: [Self.passed(check) { $0.change = change }])
         #expect(
             decision.drills.flatMap(\.missing).flatMap(\.obstacles).map(\.message) == [
@@ -341,7 +345,7 @@ struct ChecksTests {
             $0.change?.notApplied = [.init("plays/vault.yml", because: reason)]
         }
         let decision = try decide(
-            Self.play, by: Self.configuration("{lab: {vault: [Apply]}}"), checks: [verdict])
+            Self.play, by: Self.configuration("{cluster: {vault: [Apply]}}"), checks: [verdict])
         #expect(
             decision.drills.flatMap(\.missing).flatMap(\.obstacles).map(\.remedy)
                 == (reason == nil ? [] : [.approval]))
@@ -360,7 +364,7 @@ struct ChecksTests {
 
     @Test(arguments: ["site.yml", "NetworkPolicy shop/only-web"])
     func `a change that was applied in part is accepted with an approval of the rest`(part: String) throws {
-        let configuration = try Self.configuration("{lab: {vault: [Apply]}}")
+        let configuration = try Self.configuration("{cluster: {vault: [Apply]}}")
         let checks = [Self.unproven(leavingOut: part)]
         let refused = try decide(Self.play, by: configuration, checks: checks)
         #expect(
@@ -371,7 +375,7 @@ struct ChecksTests {
     }
 
     @Test func `no approval replaces a check that could not be made`() throws {
-        let configuration = try Self.configuration("{lab: {vault: [Apply]}}")
+        let configuration = try Self.configuration("{cluster: {vault: [Apply]}}")
         var unchecked = Self.unproven(leavingOut: "site.yml")
         unchecked.cause = .notSeen
         var unnamed = Self.unproven(leavingOut: "site.yml")
@@ -383,7 +387,7 @@ struct ChecksTests {
 
     @Test(arguments: [true, nil])
     func `the variants are left out only if nothing was applied`(appliesNothing: Bool?) throws {
-        let configuration = try Self.configuration("{lab: {vault: [Apply]}}\nbadNightMustPass: [Apply]")
+        let configuration = try Self.configuration("{cluster: {vault: [Apply]}}\nbadNightMustPass: [Apply]")
         let checks = [Self.unproven(leavingOut: "site.yml", appliesNothing: appliesNothing)]
         let decision = try decide(Self.play, by: configuration, checks: checks, isApproved: true)
         #expect(decision.drills.flatMap(\.missing).count == (appliesNothing == true ? 0 : 2))
@@ -398,7 +402,8 @@ struct ChecksTests {
             $0.change?.notApplied = isApplied ? [] : [.init("dns/home.zone", because: "no step has read it")]
         }
         let decision = try decide(
-            "Fixtures/lab/dns/home.zone", by: Self.configuration("{lab: {dns: [Apply]}}"), checks: [verdict])
+            "Fixtures/cluster/dns/home.zone", by: Self.configuration("{cluster: {dns: [Apply]}}"),
+            checks: [verdict])
         #expect(decision.reasons.count { $0.contains("class dns has no drill") } == (isApplied ? 0 : 1))
     }
 }

@@ -70,7 +70,7 @@ import Testing
     @Test func parity() {
         #expect(
             message("parity.yml", "components:\n  - component: k3s\n    kind: absent\n")
-                == "Fixtures/lab/parity.yml:3: components.kind: unknown kind `absent`; did you mean `absence`?"
+                == "Fixtures/cluster/parity.yml:3: components.kind: unknown kind `absent`; did you mean `absence`?"
         )
     }
 

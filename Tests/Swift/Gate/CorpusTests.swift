@@ -72,7 +72,7 @@ import Testing
     func ownFilesOfAProfile() throws {
         let configuration = try Facts.readConfiguration { map in
             let row = map.split(separator: "\n").first { $0.contains("| VaultSeal |") } ?? ""
-            return map.replacing(row, with: "\(row)\n\(row.replacing("| lab |", with: "| cluster |"))")
+            return map.replacing(row, with: "\(row)\n\(row.replacing("| cluster |", with: "| shop |"))")
         }
         func decide(_ diff: String) throws -> Decision {
             let change = try ChangeDiff(diff: diff)
@@ -80,7 +80,7 @@ import Testing
             let verdicts = try Facts(configuration: configuration).verdicts(
                 "after", touching: paths, sections: "")
             let gate = PromotionGate(
-                configuration: configuration, verdicts: verdicts.filter { $0.profile == "lab" },
+                configuration: configuration, verdicts: verdicts.filter { $0.profile == "cluster" },
                 requiresSignature: true,
                 now: Facts.now
             ) { Facts.materials($0, touching: paths, sections: "") }
@@ -88,10 +88,10 @@ import Testing
         }
         let diff = try #require(CorpusEntry.all.first { $0.name == "vault-configuration" }).diff
         #expect(try decide(diff).allReasons == [])
-        let other = try decide(diff.replacing("Fixtures/lab/", with: "Fixtures/cluster/"))
-        #expect(other.drills.filter { !$0.missing.isEmpty }.map(\.profile) == ["cluster"])
+        let other = try decide(diff.replacing("Fixtures/cluster/", with: "Fixtures/shop/"))
+        #expect(other.drills.filter { !$0.missing.isEmpty }.map(\.profile) == ["shop"])
         #expect(
-            other.reasons.count == 1 && other.reasons[0].contains("ansible of profile cluster has no drill"))
+            other.reasons.count == 1 && other.reasons[0].contains("ansible of profile shop has no drill"))
     }
 
     @Test("A drill that plays two sections of a profile is asked for both")

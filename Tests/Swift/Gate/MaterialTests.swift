@@ -8,13 +8,13 @@ import Testing
 @Suite struct MaterialTests {
     /// The folders whose code can affect a verdict: whole layers, and single modules of the others.
     private static let counting = [
-        "Support", "Python", "Formats", "Sandbox", "Engine", "Labs", "Released", "Judging/DNSRules",
+        "Support", "Python", "Formats", "Sandbox", "Engine", "Labs", "Judging/DNSRules",
         "Judging/Judges",
         "Judging/Questions", "Judging/Surveys", "Features/Apply", "Features/DrillRunner",
         "Features/ProjectSetup",
-        "Programs/DrillTesting", "Programs/prebuild", "Programs/prefetch",
+        "Programs/DrillKit", "Programs/DrillTesting", "Programs/prebuild", "Programs/prefetch",
     ]
-    private static let lab = ProfileMaterials(profile: "lab", hasManifest: false)
+    private static let cluster = ProfileMaterials(profile: "cluster")
     private static let sources = CorpusEntry.folder.deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
         .appending(path: "Sources")
@@ -26,9 +26,7 @@ import Testing
         for file in files {
             let counts = file.lies(in: Self.counting)
             #expect(counts != file.lies(in: ProfileMaterials.bystanders), "\(file)")
-            let materials: [Material] = [.harness, .drill]
-            #expect(
-                materials.contains { $0.includes("Sources/\(file)", profile: Self.lab) } == counts, "\(file)")
+            #expect(Material.harness.includes("Sources/\(file)", profile: Self.cluster) == counts, "\(file)")
         }
     }
 
@@ -43,27 +41,11 @@ import Testing
         }
     }
 
-    @Test(arguments: [
-        ("Gate/A.swift", nil), ("LiveLab/Watch/A.swift", nil), ("drillctl/A.swift", nil),
-        ("DrillEngine/A.swift", Material.harness), ("DrillKit/Experiments/A.swift", .drill),
-        ("Labs/DrillKit/Experiments/A.swift", .drill),
-    ])
-    func `an older commit is read by its own layout`(file: String, material: Material?) {
-        let found = [Material.harness, .drill].filter { $0.includes("Sources/\(file)", profile: Self.lab) }
-        #expect(found == [material].compactMap(\.self))
-    }
-
     @Test("A path that only begins alike is no part of it")
     func paths() {
-        #expect(Material.plays.includes("Fixtures/lab/plays/vault.yml", profile: Self.lab))
-        #expect(!Material.plays.includes("Fixtures/lab/plays-old/vault.yml", profile: Self.lab))
-        #expect(!Material.plays.includes("Fixtures/cluster/plays/vault.yml", profile: Self.lab))
-        #expect(
-            Material.drill.includes(
-                "Sources/Labs/ProfileLab/Experiments/VaultSealCases.swift", profile: Self.lab))
-        #expect(
-            !Material.harness.includes(
-                "Sources/Labs/ProfileLab/Experiments/VaultSealCases.swift", profile: Self.lab)
-        )
+        #expect(Material.plays.includes("Fixtures/cluster/plays/vault.yml", profile: Self.cluster))
+        #expect(!Material.plays.includes("Fixtures/cluster-old/plays/vault.yml", profile: Self.cluster))
+        #expect(Material.drill.includes("Drills/VaultSeal.swift", profile: Self.cluster))
+        #expect(!Material.drill.includes("Drills-old/VaultSeal.swift", profile: Self.cluster))
     }
 }

@@ -47,15 +47,10 @@ import Testing
     }
 
     /// A grant under another name than `parity.yml` uses would silently grant nothing.
-    @Test func `each profile of the map has the grants that the docs promise`() throws {
-        let promised: [String: Set<ChangeClass>] = [
-            "lab": [.ansible, .vault, .postgres],
-            "cluster": [.ansible, .vault, .postgres, .gitops, .kubernetes, .pki, .dns],
-        ]
-        for (profile, classes) in promised where configuration.standIns[profile] != nil {
-            let refused = try classesWithoutGrant(in: profile)
-            #expect(refused.isDisjoint(with: classes) && refused.contains(.storage), "\(profile): \(refused)")
-        }
+    @Test func `cluster has the grants that the docs promise`() throws {
+        let promised: Set<ChangeClass> = [.ansible, .vault, .postgres, .gitops, .kubernetes, .pki, .dns]
+        let refused = try classesWithoutGrant(in: "cluster")
+        #expect(refused.isDisjoint(with: promised) && refused.contains(.storage), "\(refused)")
     }
 
     private func classesWithoutGrant(in profile: String) throws -> Set<ChangeClass> {

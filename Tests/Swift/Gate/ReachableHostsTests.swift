@@ -4,7 +4,7 @@ import Testing
 
 /// Verdicts of a lab that could reach hosts outside while it was drilled.
 struct ReachableHostsTests {
-    private static let play = "Fixtures/lab/plays/vault.yml"
+    private static let play = "Fixtures/cluster/plays/vault.yml"
 
     @Test(arguments: [
         (#"hosts: [quay.io, "*.quay.io"], classes: [ansible, vault], expires: 2027-02-28"#, nil),

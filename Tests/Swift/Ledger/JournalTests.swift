@@ -152,23 +152,15 @@ import Testing
         #expect(journal.accounts(since: 3, conceding: ["volume": 0...4]).first?.judgement.isSound == isSound)
     }
 
-    @Test func onlyAPlanOfLabHasSuchAVolume() {
-        var plan = LedgerPlan(prefix: "p", epoch: 0, authority: "", credentials: "", stores: [])
-        plan.clients = [
-            .init(name: "volume", client: .http(url: ""), interval: 1, timeout: 1, readTimeout: 1)
-        ]
-        #expect(plan.listing.isEmpty)
-        plan.stores = [StorePlan(.volume, addresses: [])]
-        #expect(plan.listing == ["volume": 5])
-    }
-
     @Test func aPlanIsReadAsItWasWrittenAndNeverFilledUp() throws {
-        let plan = LedgerPlan(
-            prefix: "p", epoch: 5, authority: "ca.pem", credentials: "ledger.json",
-            stores: [StorePlan(.git, addresses: ["https://there/lab.git"], patience: 700)])
+        let store = StoreClientPlan(
+            name: "git", client: .git(url: "https://there/lab.git", user: "ledger"), interval: 250,
+            timeout: 700,
+            readTimeout: 60_000)
+        let plan = LedgerPlan(prefix: "p", epoch: 5, authority: "ca.pem", clients: [store])
         let text = try String(decoding: plan.encoded(), as: UTF8.self)
         #expect(try JSONDecoder().decode(LedgerPlan.self, from: Data(text.utf8)) == plan)
-        let without = text.replacing("addresses", with: "elsewhere")
+        let without = text.replacing("url", with: "elsewhere")
         #expect(throws: DecodingError.self, "the ledger knows no lab of its own") {
             try JSONDecoder().decode(LedgerPlan.self, from: Data(without.utf8))
         }

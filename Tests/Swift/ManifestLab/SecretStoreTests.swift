@@ -50,5 +50,32 @@ struct SecretStoreTests {
         let safe = fixture.folder.path + "/safe"
         try FileManager.default.createSymbolicLink(atPath: safe + "/link", withDestinationPath: "../outside")
         #expect(throws: (any Error).self) { try SecretStore(folder: safe).secrets() }
+        #expect(
+            try SecretStore(folder: safe).problems().contains("\(safe)/link: is neither a file nor a folder"))
+    }
+
+    @Test(arguments: [
+        ("", 0o755, "has mode 755; chmod 700 it"), ("/passwords", 0o710, "has mode 710; chmod 700 it"),
+        ("/shares.json", 0o640, "has mode 640; chmod 600 it"),
+        ("/ca.key", 0o604, "has mode 604; chmod 600 it"),
+        ("/passwords/git", 0o700, "has mode 700; chmod 600 it"),
+    ])
+    func tellsWhatOthersCanRead(_ path: String, _ mode: Int, _ words: String) throws {
+        let fixture = try ProfileFixture()
+        let store = SecretStore(folder: fixture.folder.path + "/safe")
+        func setMode(_ mode: Int, of path: String) throws {
+            try FileManager.default.setAttributes(
+                [.posixPermissions: mode], ofItemAtPath: store.folder + path)
+        }
+        for (file, mode) in [
+            "/shares.json": 0o600, "/ca.key": 0o600, "/passwords/git": 0o600, "/ca.pem": 0o644,
+        ] {
+            try fixture.write("text", to: "safe" + file)
+            try setMode(mode, of: file)
+        }
+        for folder in ["", "/passwords"] { try setMode(0o700, of: folder) }
+        #expect(try store.problems() == [])
+        try setMode(mode, of: path)
+        #expect(try store.problems() == ["\(store.folder)\(path): \(words)"])
     }
 }

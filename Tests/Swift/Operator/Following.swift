@@ -27,7 +27,6 @@ struct Following {
 
     var processes = Processes.own
     var human: SimulatedHuman?
-    var bindings: [String: String] = [:]
     /// How long a step may take.
     ///
     /// A minute is enough on a busy host. Only tests of the deadline itself set less.
@@ -68,7 +67,7 @@ struct Following {
         let human = try human ?? SimulatedHuman(table: .empty, secrets: [:])
         return try await OperatorShell.with(launch) { shell in
             await SectionFollower.follow(
-                section, in: shell, human: human, bindings: bindings, stepDeadline: deadline,
+                section, in: shell, human: human, stepDeadline: deadline,
                 errands: errands, onEvent: onEvent)
         }
     }

@@ -5,9 +5,9 @@ import Testing
 
 /// A section is followed to the letter or not begun at all.
 @Suite struct SectionFollowerTests {
-    @Test func placeholdersAreBoundBeforeAnythingRuns() async throws {
-        let text = runbook("echo <node>", "echo <leader>")
-        let outcome = try await Following(bindings: ["node": "pi1"])(text)
+    @Test func placeholderWithoutAValueStopsBeforeAnythingRuns() async throws {
+        let text = runbook("echo a", "echo <leader>")
+        let outcome = try await Following()(text)
         #expect(outcome.steps.isEmpty)
         let expected = try line(of: "<leader>", in: text)
         guard case .notRun(let problems) = outcome.end else {
@@ -16,9 +16,6 @@ import Testing
         }
         #expect(problems.map(\.line) == [expected])
         #expect(outcome.message?.hasPrefix("CLUSTER_RECOVERY.md:\(expected): placeholder <leader>") == true)
-        let bound = try await Following(bindings: ["node": "pi1", "leader": "pi2"])(text)
-        #expect(bound.steps.map(\.stdout) == ["pi1\n", "pi2\n"])
-        #expect(bound.steps.map(\.command) == ["echo pi1\n", "echo pi2\n"])
     }
 
     @Test func itemThatNobodyPlaysStopsBeforeAnythingRuns() async throws {

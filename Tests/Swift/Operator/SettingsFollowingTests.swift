@@ -68,7 +68,7 @@ import Testing
                 table: .empty, secrets: ["share": Self.secret, "phrase": "two words"])
             let outcome = try await OperatorShell.with(launch) { shell in
                 await SectionFollower.follow(
-                    section, in: shell, human: human, bindings: [:], stepDeadline: .seconds(120))
+                    section, in: shell, human: human, stepDeadline: .seconds(120))
             }
             try after(folder + "/home")
             return outcome

@@ -26,7 +26,7 @@ import Testing
         - [HUMAN] Type **three** of the five shares.
 
           ```sh
-          ssh <node> vault operator unseal
+          ssh pi1 vault operator unseal
           ```
 
         ## A node is dead
@@ -70,32 +70,34 @@ import Testing
 
     static let map =
         MapTests.header
-        + "| lab | Vault is sealed | VaultSeal | a; b | vault | 10 min | 0 writes | | | | |\n"
-        + "| lab | A node is dead | NodeKill | a | recovery | 10 min | 0 writes | | | | |\n"
-        + "| lab | Whom to call | Call | a | recovery | 10 min | 0 writes | | | | |\n"
-        + "| lab | The database is gone | DatabaseDrop | a | postgres | 10 min | 5 s | | | | |\n"
+        + "| cluster | Vault is sealed | VaultSeal | a; b | vault | 10 min | 0 writes | | | | |\n"
+        + "| cluster | A node is dead | NodeKill | a | recovery | 10 min | 0 writes | | | | |\n"
+        + "| cluster | Whom to call | Call | a | recovery | 10 min | 0 writes | | | | |\n"
+        + "| cluster | The database is gone | DatabaseDrop | a | postgres | 10 min | 5 s | | | | |\n"
 
-    private func address(_ text: String) -> String? {
-        text.contains("192.168.1.20") ? "names 192.168.1.20x, which is prod" : nil
+    private var profile: CheckedProfile {
+        var profile = CheckedProfile()
+        profile.playedItems = ["[HUMAN] Type three of the   five shares."]
+        profile.addressCheck = { $0.contains("192.168.1.20") ? "names 192.168.1.20x, which is prod" : nil }
+        return profile
     }
 
     @Test func everySectionAndEveryMistakeHasItsLine() throws {
         let findings = RunbookCheck.findings(
             runbook: try Runbook(text: Self.runbook, name: "CLUSTER_RECOVERY.md"),
-            map: try RecoveryMap(text: Self.map, name: "RECOVERY_MAP.md").rows(profile: "lab"),
-            bindings: ["node"], playedItems: ["[HUMAN] Type three of the   five shares."],
-            addressCheck: address)
+            map: try RecoveryMap(text: Self.map, name: "RECOVERY_MAP.md").rows(profile: "cluster"),
+            profile: profile)
         #expect(
             RunbookReport.text(findings) == """
                 CLUSTER_RECOVERY.md:5  Vault is sealed  drillable (VaultSeal, 2 steps)
                     14  operator           vault status -address=https://pi1:8200
-                    22  operator, by hand  ssh <node> vault operator unseal
+                    22  operator, by hand  ssh pi1 vault operator unseal
                 CLUSTER_RECOVERY.md:25  A node is dead  not drillable (NodeKill)
                     30  operator  ping -c 1 <router> …
                     34  by hand   [HUMAN] Press its power button.
                     35  by hand   [HUMAN] Press its power button.
                     36  by hand   [HUMAN] Look at https://192.168.1.201:8200/ui.
-                    CLUSTER_RECOVERY.md:30  placeholder <router> is not bound to a value; give it one under `values` (these have one: <node>)
+                    CLUSTER_RECOVERY.md:30  placeholder <router> is not bound to a value; give it one under `values`
                     CLUSTER_RECOVERY.md:31  production: names 192.168.1.20x, which is prod (also line 36)
                     CLUSTER_RECOVERY.md:34  manual-step: human.yml has no entry for "[HUMAN] Press its power button."; add one (also line 35)
                     CLUSTER_RECOVERY.md:36  manual-step: human.yml has no entry for "[HUMAN] Look at https://192.168.1.201:8200/ui."; add one
@@ -103,7 +105,7 @@ import Testing
                 CLUSTER_RECOVERY.md:41  Repair  not drillable
                     44  operator  repair <volume>
                     CLUSTER_RECOVERY.md:41  title: no drill tests this section; give it a row in RECOVERY_MAP.md
-                    CLUSTER_RECOVERY.md:44  placeholder <volume> is not bound to a value; give it one under `values` (these have one: <node>)
+                    CLUSTER_RECOVERY.md:44  placeholder <volume> is not bound to a value; give it one under `values`
                 CLUSTER_RECOVERY.md:47  Whom to call  not drillable (Call)
                     CLUSTER_RECOVERY.md:47  does-nothing: there is no step to follow; give it a shell block or an item
                 CLUSTER_RECOVERY.md:51  The power is back  not drillable
@@ -121,14 +123,14 @@ import Testing
         let runbook = try Runbook(
             text: "# A\n\n```sh\nping -c 1 \\\n  192.168.1.\\\n203\n```\n", name: "R.md")
         let findings = RunbookCheck.findings(
-            runbook: runbook, map: [], bindings: [], playedItems: [], addressCheck: address)
+            runbook: runbook, map: [], profile: profile)
         #expect(findings[0].reasons.map(\.line) == [1, 4])
     }
 
     @Test func aRunbookWithoutSectionsIsNotClean() throws {
         let runbook = try Runbook(text: "text\n", name: "R.md")
         let findings = RunbookCheck.findings(
-            runbook: runbook, map: [], bindings: [], playedItems: [], addressCheck: { _ in nil })
+            runbook: runbook, map: [], profile: profile)
         #expect(findings.map(\.isDrillable) == [false])
         #expect(findings[0].reasons.map(\.line) == [1])
     }
@@ -137,8 +139,7 @@ import Testing
         let runbook = try Runbook(text: "# A\n\n```sh\na\n```\n\n# A\n\n```sh\nb\n```\n", name: "R.md")
         let row = Self.map.replacing("Vault is sealed", with: "A")
         let findings = RunbookCheck.findings(
-            runbook: runbook, map: [try RecoveryMap(text: row, name: "M.md").rows[0]], bindings: [],
-            playedItems: [], addressCheck: { _ in nil })
+            runbook: runbook, map: [try RecoveryMap(text: row, name: "M.md").rows[0]], profile: profile)
         #expect(
             findings.flatMap(\.reasons).map(\.description) == [
                 "R.md:1: line 7 has the same title, so no drill can tell them apart; rename one",

@@ -116,15 +116,6 @@ import Testing
         #expect(wild.profile.gaps.first?.hasPrefix("programs were not checked") == true)
     }
 
-    @Test func placeholdersWithAValueAreOffered() throws {
-        var wild = try Wild(sh: "unseal <SHARE_ONE>\nssh <broken-node> date")
-        wild.profile.bindings = ["first-node"]
-        #expect(
-            try wild.messages(.placeholder).map { $0.hasSuffix("(these have one: <first-node>)") } == [
-                true, true,
-            ])
-    }
-
     @Test(
         arguments: [
             ("### Option B: reboot\n\n```sh\nb\n```", .alternative),
@@ -142,7 +133,7 @@ import Testing
     func aChoiceOrAWarningStopsTheWideReading(_ text: String, _ kind: RunbookFinding.Kind) throws {
         let wild = try Wild("```sh\na\n```\n\n" + text, Wild.wide)
         #expect(try wild.named(kind).count == 1)
-        #expect(throws: RunbookError.self) { try wild.section().boundSteps(with: [:]) }
+        #expect(throws: RunbookError.self) { try wild.section().runnableSteps() }
     }
 
     @Test func theStandardReadingNamesThemAndRunsWhatItAlwaysRan() throws {
@@ -150,7 +141,7 @@ import Testing
         #expect(
             try wild.named(.alternative) == ["### Option B: only if A failed"]
                 && wild.named(.doNotRun) == ["> ```sh"])
-        #expect(try wild.section().boundSteps(with: [:]).count == 3 && !wild.isDrillable())
+        #expect(try wild.section().runnableSteps().count == 3 && !wild.isDrillable())
     }
 
     @Test func aMissingSectionNamesTheNearestTitle() throws {

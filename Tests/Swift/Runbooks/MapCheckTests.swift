@@ -82,8 +82,8 @@ import Testing
             found == [
                 "M.md:3: R.md has no section \"Vault is gone\"; make the two titles match",
                 "M.md:4: no drill is called Moon; choose one of: NodeKill, VaultSeal",
-                "M.md:5: there is no profile moon; choose one of: lab",
-                "M.md:9: there is no profile moon; choose one of: lab",
+                "M.md:5: there is no profile moon; remove this row, or choose one of: lab",
+                "M.md:9: there is no profile moon; remove this row, or choose one of: lab",
                 "M.md:11: R.md has no section \"Away\"; make the two titles match",
                 "R.md:5: no drill tests \"Vault is sealed\" and it has no waiver; give it a row in M.md",
                 "R.md:23: no drill tests \"Whom to call\" and it has no waiver; give it a row in M.md",

@@ -49,31 +49,4 @@ import Testing
         let block = block("a\n<b>\n\n<c> <d>\n")
         #expect(block.placeholders.map { "\($0.name) \($0.line)" } == ["b 41", "c 43", "d 43"])
     }
-
-    @Test func valuesAreSetInEverywhere() throws {
-        let bound = try block("ssh <node> # ü <node>\ncat <in>out; https://<node>:<port>/\n")
-            .bound(with: ["node": "pi@pi1.lab", "port": "8200", "unused": "$(x)"])
-        #expect(bound == "ssh pi@pi1.lab # ü pi@pi1.lab\ncat <in>out; https://pi@pi1.lab:8200/\n")
-    }
-
-    @Test func everyUnboundOneIsNamedWithItsLine() {
-        let error = #expect(throws: RunbookError.self) {
-            try block("ssh <node>\nssh <other>\n").bound(with: [:])
-        }
-        #expect(error?.problems.map(\.line) == [40, 41])
-        #expect(error?.problems.first?.message.contains("<node> is not bound") == true)
-    }
-
-    @Test(arguments: [
-        "", "a b", "$(x)", "`x`", "a;b", "a\nb", "a'b", "*", "-rf", "ü", "a\0", "~", "a=b", "<b>",
-    ])
-    func aValueThatIsNoPlainWordIsRefusedAndNotShown(value: String) {
-        let error = #expect(throws: RunbookError.self) {
-            try block("ssh <node>").bound(with: ["node": value])
-        }
-        #expect(
-            error?.description
-                == "R.md:40: placeholder <node> is bound to a value that is not one plain word "
-                + "of A-Z a-z 0-9 . _ : / @ -")
-    }
 }

@@ -33,7 +33,7 @@ import Testing
         #expect(try wild.typed(case: "soft") == ["restart"] && wild.typed(case: "hard") == ["ssh pi1 reboot"])
         #expect(try Set(["soft", "hard", nil].map { try wild.section(case: $0).sha256 }).count == 1)
         #expect(try wild.isDrillable())
-        #expect(throws: RunbookError.self) { try wild.section(case: nil).boundSteps(with: [:]) }
+        #expect(throws: RunbookError.self) { try wild.section(case: nil).runnableSteps() }
     }
 
     @Test func aCommentSaysTheSame() throws {
@@ -83,7 +83,7 @@ import Testing
     ])
     func aPlaceholderOfAnyStyleGetsItsValue(_ written: String, _ key: String) throws {
         let wild = try Wild(sh: "kubectl get node a-\(written).b", "values: {\"\(key)\": v}")
-        #expect(try wild.section().boundSteps(with: [:]).map(\.block?.script) == ["kubectl get node a-v.b\n"])
+        #expect(try wild.section().runnableSteps().map(\.block?.script) == ["kubectl get node a-v.b\n"])
         #expect(try wild.isDrillable())
     }
 
@@ -94,7 +94,7 @@ import Testing
 
     @Test func whatOnlyLooksLikeAPlaceholderIsGivenItself() throws {
         let wild = try Wild(sh: "kubectl get pods | grep -v '<none>'", "values: {<none>: <none>}")
-        #expect(try wild.section().boundSteps(with: [:]).count == 1 && wild.isDrillable())
+        #expect(try wild.section().runnableSteps().count == 1 && wild.isDrillable())
     }
 
     @Test func hostsAreReplacedAsWholeNames() throws {

@@ -230,14 +230,14 @@ import Testing
         #expect(runbook.problemsBeforeSections.map(\.line) == [4])
     }
 
-    @Test func placeholdersAreBoundForTheWholeSectionOrNotAtAll() throws {
+    @Test func eachPlaceholderWithoutAValueIsNamedWithItsLine() throws {
         let section = try section(
             "- [HUMAN] x\n- [AGENT] y\n\n  ```sh\n  ssh <node>\n  ssh <other>\n  ```\n")
-        let bound = try section.boundSteps(with: ["node": "pi1", "other": "pi2"])
-        #expect(bound.map(\.block?.script) == [nil, "ssh pi1\nssh pi2\n"])
-        let error = #expect(throws: RunbookError.self) { try section.boundSteps(with: ["node": "pi1"]) }
+        let error = #expect(throws: RunbookError.self) { try section.runnableSteps() }
         #expect(
-            error?.description
-                == "R.md:8: placeholder <other> is not bound to a value; give it one under `values`")
+            error?.problems.map(\.description) == [
+                "R.md:7: placeholder <node> is not bound to a value; give it one under `values`",
+                "R.md:8: placeholder <other> is not bound to a value; give it one under `values`",
+            ])
     }
 }

@@ -58,7 +58,7 @@ import Testing
             }
             _ = RunbookReport.text(
                 RunbookCheck.findings(
-                    runbook: runbook, map: [], bindings: [], playedItems: [], addressCheck: { _ in nil }))
+                    runbook: runbook, map: [], profile: CheckedProfile()))
         }
         #expect(seen > 10, "the documents of seed \(seed) hardly have a script line")
     }
@@ -98,7 +98,7 @@ import Testing
         let runbook = try Runbook(text: "# A\n\n" + text, name: "R.md")
         #expect(runbook.sections.first?.title == "A")
         _ = RunbookCheck.findings(
-            runbook: runbook, map: [], bindings: [], playedItems: [], addressCheck: { _ in nil })
+            runbook: runbook, map: [], profile: CheckedProfile())
     }
 
     @Test(arguments: 0..<20)

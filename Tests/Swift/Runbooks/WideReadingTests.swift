@@ -51,7 +51,7 @@ import Testing
     func theAuthorDecidesWhatIsUnclear(_ block: String) throws {
         let open = try Wild(block, Wild.wide)
         #expect(try open.named(.undecided).count == 1 && open.typed().isEmpty)
-        #expect(throws: RunbookError.self) { try open.section().boundSteps(with: [:]) }
+        #expect(throws: RunbookError.self) { try open.section().runnableSteps() }
         let chosen = try Wild(
             block.replacing("```\n", with: "<!-- drillctl: run: always -->\n```\n", maxReplacements: 1))
         #expect(try chosen.named(.undecided).isEmpty && !chosen.typed().isEmpty)
@@ -127,7 +127,7 @@ import Testing
     ])
     func nothingRunsInTheWrongPlace(_ script: String, _ settings: String) throws {
         let error = #expect(throws: RunbookError.self) {
-            try Wild(sh: script, settings).section().boundSteps(with: [:])
+            try Wild(sh: script, settings).section().runnableSteps()
         }
         #expect(error?.problems.map(\.line) == [4])
     }

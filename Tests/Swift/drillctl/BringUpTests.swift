@@ -3,9 +3,13 @@ import Testing
 
 /// What a failed bring-up reports and leaves behind.
 @Suite struct BringUpTests {
-    private let program: Program
+    private var program: Program
 
-    init() throws { program = try Program() }
+    init() throws {
+        program = try Program()
+        // Without the lab's programs, `up` builds nothing.
+        program.environment = ["PATH": "/nowhere"]
+    }
 
     @Test("Without the tools, `up` names the command that brings them, and leaves nothing")
     func noTools() async throws {
@@ -25,14 +29,15 @@ import Testing
 
     @Test("A supervisor that ended and left its sandbox is not waited for")
     func leftBehind() async throws {
-        var program = program
+        var program = try Program()
         program.environment["OWNER"] = """
             import fcntl, json, os, signal
             os.umask(0o077); runs = os.environ["DRILL_RUNS"]
             os.makedirs(runs + "/leases"); os.mkdir(runs + "/s-0001")
             lease = open(runs + "/leases/s-0001.json", "w"); fcntl.flock(lease, fcntl.LOCK_EX)
             owner = {"pid": os.getpid(), "started": int(open("/proc/self/stat").read().split()[21])}
-            json.dump({"id": "s-0001", "owner": owner, "started": 0, "purpose": "drillctl up", "profile": "lab"}, lease)
+            json.dump({"id": "s-0001", "owner": owner, "started": 0, "purpose": "drillctl up", "profile": "cluster",
+            "machines": ["pi1", "pi2", "pi3"]}, lease)
             lease.flush(); print("up", flush=True); signal.alarm(60); signal.pause()
             """
         program.wrapper = ["/bin/sh", "-c", #"python3 -c "$OWNER" | { read -r up; exec "$0" "$@"; }"#]

@@ -3,13 +3,12 @@ import Testing
 
 /// What `drillctl doctor` says of this host, and of one that lacks something, imitated by hiding parts of this one.
 @Suite struct DoctorTests {
-    @Test(arguments: ["lab", "cluster"])
-    func aProgramIsMissingOnlyIfItIsNotOnThePath(profile: String) async throws {
+    @Test func aProgramIsMissingOnlyIfItIsNotOnThePath() async throws {
         var program = try Program()
         program.environment = ["PATH": "/nowhere:\(program.scratch)"]
         try FileManager.default.createSymbolicLink(
             atPath: "\(program.scratch)/socat", withDestinationPath: "/bin/true")
-        let table = try await program.run(["doctor", "--profile", profile]).out.replacing(/\ +/, with: " ")
+        let table = try await program.run(["doctor"]).out.replacing(/\ +/, with: " ")
         #expect(table.contains("\nok socat SCRATCH/socat\n"), "\(table)")
         #expect(table.contains("\nMISSING ssh not on PATH"), "\(table)")
     }
@@ -23,7 +22,7 @@ import Testing
     func lacks(_ check: String, _ options: [String], _ what: String, _ remedy: String) async throws {
         var program = try Program()
         program.wrapper = ["/usr/bin/bwrap", "--unshare-user", "--dev-bind", "/", "/"] + options + ["--"]
-        let ended = try await program.run(["doctor"])
+        let ended = try await program.run(["doctor", "--provider", "qemu"])
         #expect(ended.exit == 1)
         let line = try #require(ended.out.split(separator: "\n").first { $0.contains("MISSING  \(check) ") })
         #expect(line.contains(what))
@@ -31,23 +30,28 @@ import Testing
         #expect(fixes.ranges(of: remedy).count == 1, "\(fixes)")
     }
 
-    @Test(arguments: ["doctor", "up"])
-    func `without a choice of profile, both ways on are named`(command: String) async throws {
+    @Test(arguments: [
+        (["run", "VaultSeal"], "make setup"),
+        (["up", "--provider", "qemu"], "make setup PROVIDER=qemu"),
+    ])
+    func `a host without the lab's programs gets one error`(command: [String], remedy: String) async throws {
         var program = try Program()
-        try program.write(["Package.swift": ""])
-        try FileManager.default.createDirectory(
-            atPath: "\(program.ownCheckout)/Fixtures", withIntermediateDirectories: true)
-        try FileManager.default.copyItem(
-            atPath: "\(Program.checkout)/Fixtures/lab", toPath: "\(program.ownCheckout)/Fixtures/lab")
-        program.folder = program.ownCheckout
-        for isChosen in [false, true] {
-            if isChosen { try program.write([".drill-profile": "lab\n"]) }
-            let ended = try await program.run([command])
-            let printed = ended.out + ended.err
-            #expect(
-                printed.contains("make setup") && printed.contains("make first-drill") != isChosen, "\(ended)"
-            )
-        }
+        program.environment = ["PATH": "/nowhere"]
+        let ended = try await program.run(command)
+        #expect(ended.exit == 2 && ended.err.split(separator: "\n").count == 1, "\(ended)")
+        #expect(ended.err.hasPrefix("drillctl: this host is not set up: it lacks bwrap, "), "\(ended)")
+        #expect(ended.err.hasSuffix("; next: run `\(remedy)`\n"), "\(ended)")
+    }
+
+    @Test func `a user without subordinate ids is sent to the set-up`() async throws {
+        var program = try Program()
+        program.wrapper = [
+            "/usr/bin/bwrap", "--unshare-user", "--uid", "4711", "--dev-bind", "/", "/",
+            "--ro-bind", "/dev/null", "/etc/subuid", "--",
+        ]
+        let ended = try await program.run(["up"])
+        #expect(ended.exit == 2 && ended.err.split(separator: "\n").count == 1, "\(ended)")
+        #expect(ended.err.hasSuffix("subordinate user ids; next: run `make setup`\n"), "\(ended)")
     }
 
     @Test func theReportSaysWhereABuildStoppedAndHoldsNoSecret() async throws {

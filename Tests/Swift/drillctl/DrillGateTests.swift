@@ -55,20 +55,21 @@ import Testing
     private static let day = 86_400.0
 
     static let breakages = [
-        Breakage(later: "Fixtures/lab/CLUSTER_RECOVERY.md", "changed: the section's text"),
-        Breakage(later: "Fixtures/lab/plays/vault.yml", "changed: plays"),
-        Breakage(later: "Fixtures/lab/app/app.py", "changed: plays"),
-        Breakage(later: "Fixtures/lab/image/build.sh", "changed: image"),
+        Breakage(later: "Fixtures/cluster/CLUSTER_RECOVERY.md", "changed: the section's text"),
+        Breakage(later: "Fixtures/cluster/plays/vault.yml", "changed: the profile's files"),
+        Breakage(later: "Fixtures/cluster/hooks/unseal.sh", "changed: the profile's files"),
         Breakage(later: "Drills/VaultSeal.swift", "changed: drill", approved: true),
-        Breakage(later: "Sources/Labs/ProfileLab/Faults/Seal.swift", "changed: harness", approved: true),
+        Breakage(later: "Sources/Labs/FaultsAndProbes/Seal.swift", "changed: harness", approved: true),
         Breakage("another section", "changed: the section's text") {
             $0.verdict = { $0.section?.sha256 = "0" }
         },
         Breakage("another row", "changed: the map's row") { $0.verdict = { $0.mapRowSHA256 = "0" } },
-        Breakage("other plays", "changed: plays") { $0.record = { $0.digests.plays = "0" } },
-        Breakage("no digest of the plays", "changed: plays") { $0.record = { $0.digests.plays = nil } },
+        Breakage("other plays", "changed: the profile's files") { $0.record = { $0.digests.plays = "0" } },
+        Breakage("no digest of the plays", "changed: the profile's files") {
+            $0.record = { $0.digests.plays = nil }
+        },
         Breakage("another parity", "changed: parity manifest") { $0.record = { $0.digests.parity = "0" } },
-        Breakage("another profile", "never drilled") { $0.verdict = { $0.sandbox.profile = "cluster" } },
+        Breakage("another profile", "never drilled") { $0.verdict = { $0.sandbox.profile = "shop" } },
         Breakage("a wall lowered", "isolation was switched off (DRILL_WALL=lowered)") {
             $0.record = { $0.wallLowered = true }
         },

@@ -79,7 +79,8 @@ import Testing
         (runs / "leases").mkdir(parents=True); (runs / "s-0001").mkdir()
         lease = open(runs / "leases/s-0001.json", "w"); fcntl.flock(lease, fcntl.LOCK_EX)
         owner = {"pid": os.getpid(), "started": int(Path("/proc/self/stat").read_text().split()[21])}
-        json.dump({"id": "s-0001", "owner": owner, "started": 0, "purpose": "drillctl up", "profile": "lab"}, lease)
+        json.dump({"id": "s-0001", "owner": owner, "started": 0, "purpose": "drillctl up", "profile": "cluster",
+            "machines": ["pi1", "pi2", "pi3"]}, lease)
         lease.flush()
         way = {"machines": {"pi3": "10.77.0.3", "erp.lab.test": "10.77.0.3"}, "door": json.loads(os.environ["DOOR"])}
         (runs / "s-0001/way-in.json").write_text(json.dumps(way))

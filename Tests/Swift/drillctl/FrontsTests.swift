@@ -1,7 +1,7 @@
 import ArgumentParser
-import DrillKit
 import DrillRunner
 import Foundation
+import ManifestLab
 import Testing
 
 @testable import DrillEngine
@@ -18,13 +18,14 @@ struct FrontsTests {
 
     private func titles(_ selection: Selection) throws -> [String] {
         let chosen = try selection.choose(
-            from: checkout.profile(named: "cluster", environment: [:]), in: checkout)
+            from: checkout.profile(named: "cluster", as: Settings(variables: [:])), in: checkout)
         return chosen.cases.map { "\($0.drill) / \($0.name)" } + chosen.gates.map(\.name)
     }
 
     private func ofMake(_ variables: [String: String]) throws -> Selection {
         try Selection(
-            ofMake: Settings(variables: variables), for: checkout.profile(named: "cluster", environment: [:]),
+            ofMake: Settings(variables: variables),
+            for: checkout.profile(named: "cluster", as: Settings(variables: [:])),
             in: checkout, tests: Self.tests)
     }
 
@@ -39,7 +40,8 @@ struct FrontsTests {
     ) throws {
         let ofRun = try titles(Run.parse(arguments).selection)
         let byMake = try ofMake(variables)
-        let names = try byMake.choose(from: checkout.profile(named: "cluster", environment: [:])).names
+        let names = try byMake.choose(from: checkout.profile(named: "cluster", as: Settings(variables: [:])))
+            .names
         let handedOn = variables.merging(["DRILL_OTHERS": names.joined(separator: ";")]) { $1 }
         #expect(ofRun.count == count)
         #expect(try titles(byMake) == ofRun)
@@ -59,7 +61,7 @@ struct FrontsTests {
 
     @Test func `the example's filter chooses each of its drills, and each has a suite`() throws {
         let example = checkout.project(ofProfile: "k3s-longhorn")
-        let profile = try example.profile(named: "k3s-longhorn", environment: [:])
+        let profile = try example.profile(named: "k3s-longhorn", as: Settings(variables: [:]))
         let selection = try Selection(
             ofMake: Settings(variables: ["FILTER": "Longhorn"]), for: profile, in: example, tests: Self.tests)
         let source = try String(contentsOfFile: "\(checkout.path)/Drills/Longhorn.swift", encoding: .utf8)
@@ -81,13 +83,13 @@ struct FrontsTests {
         let error = #expect(throws: DrillError.self) { try check("k3s-longhorn", device: "/dev/no-kvm") }
         #expect(error?.description.contains("needs KVM, but this host has no /dev/no-kvm") == true)
         try check("k3s-longhorn", device: "/dev/null")
-        try check("lab", device: "/dev/no-kvm")
+        try check("cluster", device: "/dev/no-kvm")
     }
 
     @Test func `only make reads its variables, and nothing stale is no failure`() async throws {
         var program = try Program()
         try program.workThere(with: [
-            "Fixtures/lab/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
+            "Fixtures/cluster/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
             "RECOVERY_MAP.md": MapTests.header + MapTests.row,
         ])
         program.environment = ["STALE": "1"]

@@ -6,14 +6,17 @@ import Testing
     private let site: GateSite
 
     init() throws {
+        let law = "\(Program.checkout)/Tests/Swift/Gate/Law"
         site = try GateSite(
             [
                 "RECOVERY_MAP.md": MapTests.header + MapTests.row, "README.md": "Words.\n",
-                "Fixtures/lab/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
-                "Fixtures/lab/plays/vault.yml": "- hosts: vault\n",
-                ".gate/policy.yml": try String(
-                    contentsOfFile: "\(Program.checkout)/Tests/Swift/Gate/Law/policy.yml", encoding: .utf8),
-            ], copying: [".gate/rules.yml", "Fixtures/lab/parity.yml"])
+                "Fixtures/cluster/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
+                "Fixtures/cluster/plays/vault.yml": "- hosts: vault\n",
+                "Fixtures/cluster/profile.yml": Program.smallManifest,
+                ".gate/policy.yml": try String(contentsOfFile: "\(law)/policy.yml", encoding: .utf8),
+                "Fixtures/cluster/parity.yml": try String(
+                    contentsOfFile: "\(law)/parity.yml", encoding: .utf8),
+            ], copying: [".gate/rules.yml"])
     }
 
     @Test("Words alone pass: 0")
@@ -26,7 +29,7 @@ import Testing
 
     @Test("Without evidence a play does not pass, and what would supply it is told: 1")
     func refused() async throws {
-        try site.commit(["Fixtures/lab/plays/vault.yml": "- hosts: all\n"])
+        try site.commit(["Fixtures/cluster/plays/vault.yml": "- hosts: all\n"])
         let junit = "\(site.program.scratch)/gate.xml"
         let ended = try await site.gate("--class", "dns", "--junit", junit)
         #expect(ended.exit == 1 && ended.err.isEmpty, "\(ended)")
@@ -77,7 +80,7 @@ import Testing
 
     @Test("A section that no drill plays does not pass, whatever else was drilled")
     func sectionWithoutADrill() async throws {
-        let runbook = "Fixtures/lab/CLUSTER_RECOVERY.md"
+        let runbook = "Fixtures/cluster/CLUSTER_RECOVERY.md"
         let more = "\n## The roof is gone\n\n1. [AGENT] Look up.\n\n   ```sh\n   uptime\n   ```\n"
         try site.commit([runbook: RunbookCheckTests.good + more])
         let refused = try await site.gate()

@@ -14,7 +14,7 @@ import Testing
             var record = RunRecord()
             record.started = Timestamp(Date(timeIntervalSince1970: Double(day) * 86_400))
             var verdict = Verdict(drill: "NodeKill", case: "pi2", started: record.started)
-            verdict.sandbox.profile = "lab"
+            verdict.sandbox.profile = "cluster"
             verdict.finished = Timestamp(Date(timeIntervalSince1970: Double(day) * 86_400 + 90))
             (verdict.result, verdict.reason) = (result, "R.md:7: no node\u{1b} became active")
             verdict.ledger = .init(acknowledged: 40, lost: result == .failed ? 3 : 0)

@@ -3,7 +3,7 @@ import Foundation
 import Runbooks
 import Testing
 
-/// `drillctl map` in a checkout that is made for the test, with the drills of this repository.
+/// `drillctl map` in a checkout that is made for the test.
 @Suite struct MapTests {
     static let header = """
         | profile | section | drill | cases | change classes | recovery budget | loss budget | section SHA256 \
@@ -16,20 +16,20 @@ import Testing
         "the app's machine rebooted",
     ]
     static let row =
-        "| lab | Vault is sealed | VaultSeal | \(seal.joined(separator: "; ")) | vault | 10 min | 0 writes | - | - "
+        "| cluster | Vault is sealed | VaultSeal | \(seal.joined(separator: "; ")) | vault | 10 min | 0 writes | - | - "
         + "| - | - |\n"
     static let rest = """
 
         | profile | section | reason | waived until |
         |---|---|---|---|
-        | lab | The moon is gone | nobody can bring it back | 2020-01-31 |
+        | cluster | The moon is gone | nobody can bring it back | 2020-01-31 |
 
         """
 
     /// A program in a checkout of its own.
     private func program(map: String, runbook: String = RunbookCheckTests.good) throws -> Program {
         var program = try Program()
-        try program.workThere(with: ["Fixtures/lab/CLUSTER_RECOVERY.md": runbook, "RECOVERY_MAP.md": map])
+        try program.workThere(with: ["Fixtures/cluster/CLUSTER_RECOVERY.md": runbook, "RECOVERY_MAP.md": map])
         return program
     }
 
@@ -46,7 +46,7 @@ import Testing
         return try cases.map { name in
             var verdict = Verdict(drill: "VaultSeal", case: name)
             verdict.section = .init(title: "Vault is sealed", line: 3, sha256: digest)
-            verdict.sandbox.profile = "lab"
+            verdict.sandbox.profile = "cluster"
             let ended = try run.beginCase(verdict, redactor: .none)
             verdict.result = .passed
             verdict.reason = "whole again"
@@ -116,8 +116,9 @@ import Testing
         let never = try await program.run(["map", "stale"])
         #expect(never.exit == 1)
         try expectGolden(never.out, "map-stale-never")
-        #expect(try await program.run(["map", "stale", "--names", "--profile", "lab"]).out == "VaultSeal\n")
-        #expect(try await program.run(["map", "stale", "--profile", "cluster"]).exit == 2)
+        #expect(
+            try await program.run(["map", "stale", "--names", "--profile", "cluster"]).out == "VaultSeal\n")
+        #expect(try await program.run(["map", "stale", "--profile", "shop"]).exit == 2)
 
         let none = try await program.run(["map", "update"])
         #expect(none.exit == 0)
@@ -176,7 +177,7 @@ import Testing
         try (Self.header + Self.row.replacing("| 0 writes | - | - | - | - |", with: written))
             .write(toFile: file, atomically: true, encoding: .utf8)
 
-        let runbook = "\(program.scratch)/checkout/Fixtures/lab/CLUSTER_RECOVERY.md"
+        let runbook = "\(program.scratch)/checkout/Fixtures/cluster/CLUSTER_RECOVERY.md"
         try RunbookCheckTests.good.replacing("See which", with: "Look which").write(
             toFile: runbook, atomically: true, encoding: .utf8)
         let edited = try await program.run(["map", "stale"])

@@ -67,7 +67,7 @@ import Testing
         for (arguments, says) in [
             (["-", "--protect", "a"], "standard input is empty"),
             (["none.json", "--protect", "a"], "none.json does not exist"),
-            ([plan, "--profile", "lab"], "has no gate Plan"),
+            ([plan, "--profile", "one-node"], "has no gate Plan"),
         ] {
             let ending = try await program.run(["plan-check"] + arguments)
             #expect(ending.exit == 2 && ending.out.isEmpty && ending.err.contains(says), "\(ending)")

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Commands in a checkout with two profiles: `lab`, and `shop`, which has a manifest.
+/// Commands in a checkout with two profiles: `cluster` and `shop`.
 @Suite struct ProfileChoiceTests {
     private static let manifest = """
         schema: 4
@@ -29,7 +29,7 @@ import Testing
     init() throws {
         program = try Program()
         try program.workThere(with: [
-            "Fixtures/lab/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
+            "Fixtures/cluster/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
             "Fixtures/shop/profile.yml": Self.manifest,
             "Fixtures/shop/CLUSTER_RECOVERY.md": "# Shop\n\n## Sealed\n\nUnseal.\n\n```sh\ntrue\n```\n",
             "RECOVERY_MAP.md": Self.map(cases: "sealed; clock behind"),
@@ -37,21 +37,22 @@ import Testing
     }
 
     @Test mutating func aChoiceIsRememberedAndGivesWayToTheEnvironmentAndTheOption() async throws {
-        #expect(try await program.run(["use"]).out == "lab\n")
+        #expect(try await program.run(["use"]).out == "cluster\n")
         #expect(try await program.run(["use", "shop"]).out == "shop\n")
         #expect(try await program.run(["explain"]).out == "VaultSeal  the shop's Vault\n")
-        #expect(try await program.run(["explain", "--profile", "lab"]).out.contains("TotalLoss"))
+        #expect(
+            try await program.run(["explain", "--profile", "cluster"]).out == "VaultSeal  Vault is sealed\n")
 
-        program.environment["PROFILE"] = "lab"
+        program.environment["PROFILE"] = "cluster"
         #expect(try await program.run(["use"]).out == "shop\n")
-        program.environment["DRILL_PROFILE"] = "lab"
-        #expect(try await program.run(["use"]).out == "lab\n")
+        program.environment["DRILL_PROFILE"] = "cluster"
+        #expect(try await program.run(["use"]).out == "cluster\n")
         program.environment = [:]
 
         let unknown = try await program.run(["use", "shoe"])
         #expect(unknown.exit == 2 && unknown.err.contains("there is no profile `shoe`"))
         #expect(try await program.run(["use"]).out == "shop\n")
-        #expect(try await program.run(["use", "--forget"]).out == "lab\n")
+        #expect(try await program.run(["use", "--forget"]).out == "cluster\n")
     }
 
     @Test func casesBelongToAProfile() async throws {
@@ -71,7 +72,6 @@ import Testing
         ),
         (["--profile", "shop", "--provider", "qemo"], "there is no provider `qemo`; did you mean `qemu`?"),
         (["--profile", "shop", "VaultSeel"], "the most similar name in profile shop is VaultSeal"),
-        (["--profile", "lab", "--provider", "containers"], "profile `lab` runs on VMs only"),
     ])
     func aRunThatCannotBeSaysWhyBeforeAnythingStarts(options: [String], words: String) async throws {
         let ended = try await program.run(["run"] + options)

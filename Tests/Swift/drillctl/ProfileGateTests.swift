@@ -39,7 +39,7 @@ import Testing
         "Fixtures/cluster/hooks/unseal.sh", "Fixtures/cluster/iac/new.tf", "Ansible/guard/plugin.py",
     ])
     func `an edit outdates the verdicts of cluster, and needs only its drills`(path: String) async throws {
-        try place.drill("lab")
+        try place.drill("shop")
         try place.drill("cluster")
         try place.edit(path)
         let refused = try await ask()
@@ -54,27 +54,28 @@ import Testing
         #expect(try await ask().decision == "accept")
     }
 
-    @Test func `an edit of lab needs only its drills, and leaves the verdicts of cluster valid`() async throws
+    @Test func `an edit of shop needs only its drills, and leaves the verdicts of cluster valid`()
+        async throws
     {
         try place.edit("Fixtures/cluster/hooks/unseal.sh")
         try place.drill("cluster")
-        try place.edit("Fixtures/lab/plays/site.yml")
+        try place.edit("Fixtures/shop/plays/site.yml")
         let both = try await ask()
         #expect(both.missing.map(\.name) == ["sealed", "full"])
         try place.site.git("tag", "--force", "base", "HEAD~")
-        #expect(try await ask().required == ["lab VaultSeal", "lab DiskTrouble"])
-        try place.drill("lab")
+        #expect(try await ask().required == ["shop VaultSeal", "shop DiskFull"])
+        try place.drill("shop")
         #expect(try await ask().decision == "accept")
     }
 
     @Test func `a shared file or an asked class needs every drill, each in one profile`() async throws {
         try place.edit("Fixtures/cluster/repositories/erp/values.yaml")
-        #expect(try await ask("--class", "gitops").required == ["lab DiskTrouble"] + Self.clusterDrills)
+        #expect(try await ask("--class", "gitops").required == ["shop DiskFull"] + Self.clusterDrills)
         try place.site.git("tag", "--force", "base")
         try place.edit("Sources/Engine/DrillEngine/Engine.swift")
         try place.drill("cluster")
         let answer = try await ask()
-        #expect(answer.required == ["lab DiskTrouble"] + Self.clusterDrills)
+        #expect(answer.required == ["shop DiskFull"] + Self.clusterDrills)
         #expect(answer.missing.map(\.name) == ["full"])
     }
 

@@ -48,7 +48,7 @@ import Testing
         | profile | section | drill | cases | change classes | recovery budget | loss budget | section SHA256 \
         | last verdict | date | recovery |
         |---|---|---|---|---|---|---|---|---|---|---|
-        | lab | Vault is sealed | VaultSeal | seal | vault | 10 min | 0 writes | | | | |
+        | cluster | Vault is sealed | VaultSeal | seal | vault | 10 min | 0 writes | | | | |
 
         """
 
@@ -64,7 +64,7 @@ import Testing
     private func program(runbook: String) throws -> Program {
         var program = try Program()
         try program.workThere(with: [
-            "Fixtures/lab/human.yml": Self.human, "RECOVERY_MAP.md": Self.map, "runbook.md": runbook,
+            "Fixtures/cluster/human.yml": Self.human, "RECOVERY_MAP.md": Self.map, "runbook.md": runbook,
         ])
         return program
     }

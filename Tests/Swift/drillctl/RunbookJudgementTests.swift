@@ -1,4 +1,4 @@
-import DrillKit
+import Environments
 import Testing
 
 /// `run` and `validate` judge a section alike, before any lab is built.

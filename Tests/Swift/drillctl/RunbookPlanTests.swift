@@ -40,7 +40,7 @@ import Testing
         #expect(waived.out.contains("`mustReport: false` turns") && !waived.out.contains("fails unless"))
     }
 
-    @Test(arguments: [("", "cluster"), ("", "lab"), ("/Examples/k3s-longhorn", "k3s-longhorn")])
+    @Test(arguments: [("", "cluster"), ("/Examples/k3s-longhorn", "k3s-longhorn")])
     func theProjectsOwnRunbooksHaveNoFinding(_ folder: String, _ profile: String) async throws {
         var program = try Program()
         program.folder = Program.checkout + folder

@@ -1,4 +1,4 @@
-import DrillKit
+import Environments
 import Foundation
 import ManifestLab
 import Runbooks
@@ -23,7 +23,7 @@ import Watch
 
     private static func profile(in program: Program) throws -> ManifestProfile {
         let checkout = try Checkout(from: program.ownCheckout, environment: [:])
-        return try #require(checkout.profile(named: "cluster", environment: [:]) as? ManifestProfile)
+        return try checkout.profile(named: "cluster", as: Settings(variables: [:]))
     }
 
     private func edit(_ file: String, _ old: String, _ new: String) throws -> ManifestProfile {

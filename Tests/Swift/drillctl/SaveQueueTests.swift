@@ -1,5 +1,5 @@
 import Boundary
-import DrillKit
+import Environments
 import Synchronization
 import Testing
 

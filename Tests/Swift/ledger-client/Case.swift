@@ -3,28 +3,32 @@ import Foundation
 import Ledger
 import Testing
 
-/// The built `ledger-client` in a folder of its own, with the plan, the credentials and the journal of one case.
+/// The built `ledger-client` in a folder of its own, with the plan, the secret and the journal of one case.
 struct Case: Sendable {
     let folder: String
-    var stores: [StorePlan]
-    var clients: [StoreClientPlan]?
+    var clients: [StoreClientPlan] = []
     /// The case's start, the same for writer and reader.
     private let epoch: UInt64
     /// The number of the first write.
     var first = 1
 
-    init(_ stores: [StorePlan] = []) throws {
+    init() throws {
         folder = "/tmp/ledger-\(UUID().uuidString)"
-        self.stores = stores
         epoch = Monotonic.nanoseconds
         try FileManager.default.createDirectory(
             atPath: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-        try write(
-            """
-            {"vault": {"token": "v-token"}, "app": {"token": "a-token"},
-             "postgres": {"user": "ledger", "password": "p'a\\\\ss"},
-             "git": {"user": "ledger", "password": "g-pass"}}
-            """, to: "ledger.json")
+    }
+
+    /// Gives the case its one store, and writes the file `secret` for it.
+    mutating func use(
+        _ client: StoreClientPlan.Client, secret: String, timeout: Int = 3000, readTimeout: Int = 60_000
+    ) throws {
+        try write(secret, to: "secret")
+        clients = [
+            StoreClientPlan(
+                name: "one", client: client, secretFile: folder + "/secret", interval: 20, timeout: timeout,
+                readTimeout: readTimeout)
+        ]
     }
 
     func remove() { try? FileManager.default.removeItem(atPath: folder) }
@@ -38,11 +42,10 @@ struct Case: Sendable {
 
     /// Starts the client as the harness does, with both of its output streams in the one journal.
     func start(_ mode: String) throws -> Running {
-        var plan = LedgerPlan(
+        let plan = LedgerPlan(
             prefix: "case", epoch: epoch, first: first,
-            authority: folder + "/ca.pem", credentials: folder + "/ledger.json", lastTries: 4000,
-            stores: stores)
-        plan.clients = clients
+            authority: folder + "/ca.pem", lastTries: 4000,
+            clients: clients)
         try plan.encoded().write(to: URL(filePath: folder + "/plan.json"))
         return try Running(
             Self.client, [mode, "--plan", folder + "/plan.json"], output: journalPath,
@@ -51,7 +54,7 @@ struct Case: Sendable {
 
     /// Writes until the journal satisfies `enough`, then stops the client as the harness does.
     func write(until enough: @escaping @Sendable (WriteHistory) -> Bool) async throws {
-        let store = try #require(stores.first?.store.rawValue ?? clients?.first?.name)
+        let store = try #require(clients.first?.name)
         let writer = try start("write")
         defer { writer.kill() }
         try await eventually("enough is written", within: .seconds(120)) {

@@ -14,10 +14,9 @@ import Testing
         try await stores.makeCertificate()
         let (server, port) = try await stores.serve("gits.py")
         defer { server.kill() }
-        stores.stores = [
-            StorePlan(
-                .git, addresses: ["https://127.0.0.1:\(port)/git/lab.git"], interval: 20, patience: timeout)
-        ]
+        try stores.use(
+            .git(url: "https://127.0.0.1:\(port)/git/lab.git", user: "ledger"), secret: "g-pass",
+            timeout: timeout)
         let place = stores
         try await body(stores) { try place.write($0, to: "fault") }
     }

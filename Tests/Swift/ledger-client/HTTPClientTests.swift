@@ -3,11 +3,27 @@ import Foundation
 import Ledger
 import Testing
 
-/// Vault, the app and the volume, each with the faults that a checker of acknowledged writes must see.
+/// Vault and an HTTP API, each with the faults that a checker of acknowledged writes must see.
 @Suite struct HTTPClientTests {
+    enum Store: CaseIterable {
+        case vault, http
+
+        var token: String { self == .vault ? "v-token" : "a-token" }
+
+        func client(at addresses: [String]) -> StoreClientPlan.Client {
+            switch self {
+            case .vault: .vault(nodes: addresses, mount: "secret", path: "lab/drill")
+            case .http: .http(url: addresses[0] + "/uploads")
+            }
+        }
+    }
+
+    /// Nothing listens on port 9 of the loopback address.
+    private static let nowhere = "http://127.0.0.1:9"
+
     /// Runs `body` against a server of its own.
     func withServer(
-        _ store: StoreKind, timeout: Int = 20_000,
+        _ store: Store, timeout: Int = 20_000, after others: [String] = [],
         _ body: (Case, _ fault: @escaping @Sendable (String) throws -> Void) async throws -> Void
     ) async throws {
         var stores = try Case()
@@ -16,14 +32,14 @@ import Testing
         let (server, port) = try await stores.serve("stores.py")
         defer { server.kill() }
         let address = "https://127.0.0.1:\(port)"
-        stores.stores = [StorePlan(store, addresses: [address], interval: 20, patience: timeout)]
+        try stores.use(store.client(at: others + [address]), secret: store.token, timeout: timeout)
         let folder = stores
         try await body(stores) { try folder.write($0, to: "fault") }
     }
 
-    static let stores: [StoreKind] = [.vault, .app, .volume]
+    static let stores = Store.allCases
 
-    @Test(arguments: stores) func whatIsAcknowledgedIsReadBack(_ store: StoreKind) async throws {
+    @Test(arguments: stores) func whatIsAcknowledgedIsReadBack(_ store: Store) async throws {
         try await withServer(store) { stores, _ in
             try await stores.write { $0.acknowledged.count >= 10 }
             let account = try await stores.account()
@@ -34,7 +50,7 @@ import Testing
     }
 
     @Test(arguments: stores) func anAcknowledgementThatIsDroppedIsUnknownAndRecovered(
-        _ store: StoreKind
+        _ store: Store
     ) async throws {
         try await withServer(store) { stores, fault in
             try fault("drop")
@@ -48,8 +64,10 @@ import Testing
     }
 
     /// libcurl sends a request again by itself when a kept connection ends without an answer.
+    ///
+    /// Vault would show the second request as a second version.
     @Test func aWriteIsNotSentAgainWhenAKeptConnectionDropsItsAcknowledgement() async throws {
-        try await withServer(.app) { stores, fault in
+        try await withServer(.vault) { stores, fault in
             try await stores.write { history in
                 if history.acknowledged.count >= 2 { try? fault("drop") }
                 return history.writes.count { $0.outcome == .unknown && $0.answered != nil } >= 3
@@ -62,10 +80,10 @@ import Testing
         }
     }
 
-    @Test(arguments: stores) func aStoreThatAcknowledgesWithoutWritingLoses(_ store: StoreKind) async throws {
+    @Test(arguments: stores) func aStoreThatAcknowledgesWithoutWritingLoses(_ store: Store) async throws {
         try await withServer(store) { stores, fault in
             try await stores.write { $0.acknowledged.count >= 2 }
-            let before = try #require(try stores.journal.stores[store.rawValue]).history.writes.count
+            let before = try #require(try stores.journal.stores["one"]).history.writes.count
             try fault("lie")
             var more = stores
             more.first = before + 1
@@ -76,7 +94,7 @@ import Testing
         }
     }
 
-    @Test(arguments: stores) func aSlowStoreIsUnknown(_ store: StoreKind) async throws {
+    @Test(arguments: stores) func aSlowStoreIsUnknown(_ store: Store) async throws {
         try await withServer(store, timeout: 1000) { stores, fault in
             try fault("slow")
             // On a busy host some TLS handshakes time out, which counts as refused. These writes got further.
@@ -87,7 +105,7 @@ import Testing
         }
     }
 
-    @Test(arguments: stores) func anErrorThatMayComeTooLateIsUnknown(_ store: StoreKind) async throws {
+    @Test(arguments: stores) func anErrorThatMayComeTooLateIsUnknown(_ store: Store) async throws {
         try await withServer(store) { stores, fault in
             try fault("error")
             try await stores.write { $0.writes.count { $0.answered != nil } >= 2 }
@@ -108,11 +126,11 @@ import Testing
         }
     }
 
-    @Test(arguments: [StoreKind.vault, .volume])
-    func oneBadAnswerDoesNotEndAReadingThatTookLong(_ store: StoreKind) async throws {
+    @Test(arguments: stores)
+    func oneBadAnswerDoesNotEndAReadingThatTookLong(_ store: Store) async throws {
         try await withServer(store) { stores, fault in
             var stores = stores
-            stores.stores[0].reading = 6000
+            stores.clients[0].readTimeout = 6000
             try await stores.write { $0.acknowledged.count >= 20 }
             try fault("stumble")
             let account = try await stores.account()
@@ -120,7 +138,7 @@ import Testing
         }
     }
 
-    @Test(arguments: stores) func anotherContentIsCorrupted(_ store: StoreKind) async throws {
+    @Test(arguments: stores) func anotherContentIsCorrupted(_ store: Store) async throws {
         try await withServer(store) { stores, fault in
             try fault("spoil")
             try await stores.write { $0.acknowledged.count >= 2 }
@@ -128,10 +146,8 @@ import Testing
         }
     }
 
-    @Test(arguments: [StoreKind.app, .vault]) func whatIsWrittenTwiceIsDuplicated(_ store: StoreKind)
-        async throws
-    {
-        try await withServer(store) { stores, fault in
+    @Test func whatIsWrittenTwiceIsDuplicated() async throws {
+        try await withServer(.vault) { stores, fault in
             try fault("twice")
             try await stores.write { $0.acknowledged.count >= 2 }
             #expect(try await stores.account().judgement.duplicated.starts(with: [1, 2]))
@@ -164,10 +180,7 @@ import Testing
     }
 
     @Test func vaultMovesToTheNextNodeWhenOneRefuses() async throws {
-        try await withServer(.vault) { stores, _ in
-            var stores = stores
-            // Nothing listens on port 9 of the loopback address.
-            stores.stores[0].addresses.insert("http://127.0.0.1:9", at: 0)
+        try await withServer(.vault, after: [Self.nowhere]) { stores, _ in
             try await stores.write { $0.acknowledged.count >= 5 }
             let account = try await stores.account()
             #expect(account.judgement.refused == 1)
@@ -175,12 +188,10 @@ import Testing
         }
     }
 
-    @Test(arguments: stores) func aStoreThatIsNotThereRefusesAndCannotBeRead(_ store: StoreKind) async throws
-    {
-        let stores = try Case([
-            StorePlan(store, addresses: ["http://127.0.0.1:9"], interval: 20, reading: 3000)
-        ])
+    @Test(arguments: stores) func aStoreThatIsNotThereRefusesAndCannotBeRead(_ store: Store) async throws {
+        var stores = try Case()
         defer { stores.remove() }
+        try stores.use(store.client(at: [Self.nowhere]), secret: store.token, readTimeout: 3000)
         try await stores.write { $0.writes.count { $0.outcome == .refused } >= 2 }
         let account = try await stores.account()
         #expect(account.judgement.unknown == 0)

@@ -19,9 +19,9 @@ struct PostgresClientTests {
         let server = try #require(pid_t(text))
         // On SIGQUIT a postmaster exits at once, and its children with it.
         defer { kill(server, SIGQUIT) }
-        stores.stores = [
-            StorePlan(.postgres, addresses: ["localhost:\(port)"], interval: 20, patience: timeout)
-        ]
+        try stores.use(
+            .postgres(address: "localhost:\(port)", database: "erp", user: "ledger", sslMode: "verify-full"),
+            secret: #"p'a\ss"#, timeout: timeout)
         try await body(stores, server)
         kill(server, SIGQUIT)
         // The folder may be removed only when the server no longer writes to it.
@@ -39,7 +39,7 @@ struct PostgresClientTests {
 
     /// Runs SQL statements as the server's administrator.
     func say(_ statements: String, to stores: Case) throws {
-        let port = try #require(stores.stores.first?.addresses.first?.split(separator: ":").last)
+        let port = try String(contentsOfFile: stores.folder + "/database.py.port", encoding: .utf8).dropLast()
         let psql = Process()
         psql.executableURL = URL(filePath: "/usr/bin/env")
         psql.arguments = [
@@ -73,7 +73,7 @@ struct PostgresClientTests {
     @Test func aTableWithoutItsFileIsDamaged() async throws {
         try await withServer(timeout: 20_000) { stores, _ in
             var stores = stores
-            stores.stores[0].reading = 8000
+            stores.clients[0].readTimeout = 8000
             try await stores.write { $0.acknowledged.count >= 3 }
             let note = stores.folder + "/data/path"
             try say("COPY (SELECT pg_relation_filepath('ledger')) TO '\(note)'", to: stores)
@@ -141,13 +141,13 @@ struct PostgresClientTests {
 
     @Test func aWrongPasswordRefuses() async throws {
         try await withServer(timeout: 20_000) { stores, _ in
-            try stores.write(#"{"postgres": {"user": "ledger", "password": "wrong"}}"#, to: "ledger.json")
+            try stores.write("wrong", to: "secret")
             try await stores.write { $0.writes.contains { $0.outcome == .refused } }
             let text = try String(contentsOfFile: stores.journalPath, encoding: .utf8)
             #expect(text.contains("password authentication failed"))
             #expect(!text.contains("wrong"))
             var stores = stores
-            stores.stores[0].reading = 8000
+            stores.clients[0].readTimeout = 8000
             #expect(try await stores.account().judgement.isSound == nil)
         }
     }

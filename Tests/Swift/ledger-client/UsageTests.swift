@@ -5,16 +5,14 @@ import Testing
 /// Errors before the first write are recorded in the journal, as ordinary lines of it.
 @Suite struct UsageTests {
     @Test func whatIsMissingIsANote() async throws {
-        let stores = try Case([StorePlan(.app, addresses: ["http://127.0.0.1:9"])])
+        var stores = try Case()
         defer { stores.remove() }
-        try stores.write(#"{"vault": {"token": "s3cret"}}"#, to: "ledger.json")
-        let client = try stores.start("write")
-        #expect(await client.exit() == 78)
-        #expect(try stores.journal.notes == ["\(stores.folder)/ledger.json has nothing for app"])
-        try stores.write(#"{"vault": {"token": 7, "s3cret"}}"#, to: "ledger.json")
-        #expect(await (try stores.start("read")).exit() == 78)
-        #expect(try stores.journal.notes.count == 2)
-        #expect(try !String(contentsOfFile: stores.journalPath, encoding: .utf8).contains("s3cret"))
+        try stores.use(.http(url: "http://127.0.0.1:9"), secret: "")
+        try FileManager.default.removeItem(atPath: stores.folder + "/secret")
+        #expect(await (try stores.start("write")).exit() == 78)
+        let note =
+            "\(stores.folder)/secret, the secret of store one, cannot be read; the plays must create it"
+        #expect(try stores.journal.notes == [note])
     }
 
     @Test func aWrongModeIsUsage() async throws {
@@ -25,8 +23,10 @@ import Testing
     }
 
     @Test func everyWriteIsJournalledBeforeItIsSentAndSecretsNever() async throws {
-        let stores = try Case([StorePlan(.vault, addresses: ["http://127.0.0.1:9"], interval: 20)])
+        var stores = try Case()
         defer { stores.remove() }
+        try stores.use(
+            .vault(nodes: ["http://127.0.0.1:9"], mount: "secret", path: "drill"), secret: "v-token")
         try await stores.write { $0.writes.count >= 3 }
         let text = try String(contentsOfFile: stores.journalPath, encoding: .utf8)
         let events = try text.split(separator: "\n").map {

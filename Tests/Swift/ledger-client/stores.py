@@ -1,4 +1,4 @@
-"""The front doors of Vault and the canary app on a loopback address, with faults that a test names.
+"""The front doors of Vault and an HTTP API on a loopback address, with faults that a test names.
 
 stores.py FOLDER: prints its port once it listens. HTTPS with FOLDER/ca.pem and key.pem, all in memory. A fault is the content of FOLDER/fault:
   lie     acknowledges without writing
@@ -8,7 +8,7 @@ stores.py FOLDER: prints its port once it listens. HTTPS with FOLDER/ca.pem and 
   error   says 500 and writes all the same
   send    sends the client to another node (307) and writes all the same
   stumble takes its time for each part that is read, and says 500 once, near the end of twenty writes
-  twice   writes twice (app, and Vault as a second version)
+  twice   writes twice (Vault, as a second version)
   spoil   writes another content
   leaderless  says that no node leads, and adds a mark to FOLDER/asked each time
 """
@@ -22,7 +22,7 @@ import time
 import urllib.parse
 
 folder = sys.argv[1]
-secrets, versions, links, uploads, reads = {}, {}, [], {}, []
+secrets, versions, uploads, reads = {}, {}, {}, []
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -52,11 +52,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if fault == "spoil":
             content = "spoilt " + content
         if fault != "lie":
-            if store is links:
-                links.extend([(name, content)] * (2 if fault == "twice" else 1))
-            else:
-                store[name] = content
-                versions[name] = versions.get(name, 0) + (2 if fault == "twice" else 1)
+            store[name] = content
+            versions[name] = versions.get(name, 0) + (2 if fault == "twice" else 1)
         if fault == "drop":
             self.close_connection = True
             return None
@@ -86,9 +83,6 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if path.startswith("/v1/secret/data/"):
             name = path.removeprefix("/v1/secret/data/")
             return self.keep(secrets, 200, name, json.loads(body)["data"]["value"])
-        if path == "/links":
-            link = json.loads(body)
-            return self.keep(links, 201, link["slug"], link["target"])
         return self.keep(uploads, 201, path.removeprefix("/uploads/"), body.decode())
 
     do_PUT = do_POST
@@ -113,11 +107,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 return self.answer(500, {})
             return self.answer(
                 200, {"data": {"data": {"value": secrets[name]}, "metadata": {"version": versions[name]}}})
-        if path == "/links":
-            return self.answer(200, [{"slug": slug, "target": target} for slug, target in links])
         if self.stumbles(0.8, 9):
             return self.answer(500, {})
-        # Two uploads a page; the real app has forty.
+        # Two uploads a page, so that a client must ask for several.
         after = dict(urllib.parse.parse_qsl(query)).get("after", "")
         return self.answer(200, [
             {"name": name, "content": content, "sha256": hashlib.sha256(content.encode()).hexdigest()}

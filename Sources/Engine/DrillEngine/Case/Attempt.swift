@@ -56,7 +56,7 @@ struct Attempt: Sendable {
     ///
     /// - Parameter earlier: An earlier attempt at the same case. The new attempt replaces it in the evidence.
     init(
-        _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft, after earlier: Attempt? = nil,
+        _ plan: DrillPlan, on system: any RunningLab, draft: VerdictDraft, after earlier: Attempt? = nil,
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws {
         // A fault that strikes twice has two rounds. Only the second is judged.
@@ -122,7 +122,6 @@ struct Attempt: Sendable {
 
     /// Replaces a long reason with its brief form, and writes the full reason to the journal.
     private func shortenReason(of verdict: inout Verdict) {
-        guard lab.system.surveyed != nil else { return }
         let journal = evidence.journal
         // Remove secrets first, because shortening could cut one in half.
         guard let full = verdict.explanation?.map(journal.redact), full.brief != full else { return }
@@ -142,7 +141,7 @@ extension CaseRun {
     /// `draft` holds the results of the checks before the case, such as the isolation test. If one of them has failed,
     /// `body` is skipped and the case is unproven.
     package static func run(
-        _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft,
+        _ plan: DrillPlan, on system: any RunningLab, draft: VerdictDraft,
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         try await Attempt(plan, on: system, draft: draft, body).finish()

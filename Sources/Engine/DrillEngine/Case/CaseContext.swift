@@ -12,7 +12,7 @@ package struct CaseContext: Sendable {
     /// second round is the one that gets the verdict: it injects the fault again, or it applies a change.
     package enum Round { case only, first, second }
 
-    package var system: any SystemUnderTest
+    package var system: any RunningLab
     let label: CaseLabel
     package let draft: VerdictDraft
     package let evidence: EvidenceCase
@@ -41,7 +41,7 @@ package struct CaseContext: Sendable {
     ///   - hasClients: Whether clients will write, although the case may be a fidelity gate.
     ///   - earlier: An earlier attempt at the same case, which this attempt replaces in the evidence.
     init(
-        _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft, round: Round = .only,
+        _ label: CaseLabel, on system: any RunningLab, draft: VerdictDraft, round: Round = .only,
         hasClients: Bool = false, after earlier: Attempt? = nil
     ) throws {
         self.system = system
@@ -50,10 +50,6 @@ package struct CaseContext: Sendable {
         self.round = round
         var record = Self.makeRecord(from: label.naming(draft.verdict), on: system, after: earlier)
         let hasMachines = !(system.sandbox.provider is NoMachines)
-        if system.surveyed == nil, hasMachines, record.draft.kind != .gate {
-            record.draft.note(
-                "The profile has no manifest, so its lab was not surveyed, watched for crashes or rebooted.")
-        }
         // Most fidelity gates only compare a healthy lab with production, which needs no writes.
         if system.stores.names.isEmpty, hasClients || record.draft.kind != .gate {
             record.draft.hasNoStore = true
@@ -74,7 +70,7 @@ package struct CaseContext: Sendable {
     }
 
     private static func makeRecord(
-        from blank: Verdict, on system: any SystemUnderTest, after earlier: Attempt?
+        from blank: Verdict, on system: any RunningLab, after earlier: Attempt?
     ) -> CaseRecord {
         var record = CaseRecord(blank)
         record.ledger.stores = system.stores.names

@@ -5,7 +5,7 @@ import Runbooks
 ///
 /// Each phase acts on the lab and adds its observations to one record, from which `Ruling` computes the verdict. No
 /// phase recovers the lab: only the runbook's text does.
-package actor CaseRun {
+public actor CaseRun {
     nonisolated let runner: PhaseRunner
     nonisolated let plan: DrillPlan
     private var pendingHandOver: HandOver?
@@ -18,7 +18,7 @@ package actor CaseRun {
     }
 
     /// Starts the clients, brings the lab into the state in which the case begins, and checks that it is healthy.
-    package func steadyState(of scenario: Scenario) async throws {
+    public func steadyState(of scenario: Scenario) async throws {
         self.scenario = scenario
         try await run(
             OpenRealBackups(scenario: scenario), FirstSurvey(scenario: scenario, plan: plan),
@@ -26,13 +26,13 @@ package actor CaseRun {
     }
 
     /// Learns which data the clients change, and then injects the fault.
-    package func inject(_ fault: any FaultInjector) async throws {
+    public func inject(_ fault: any FaultInjector) async throws {
         self.fault = fault
         try await run(LearnUsualChanges(plan: plan), Inject(fault: fault, backup: scenario?.backup))
     }
 
     /// Checks that the fault has taken effect, from another place than the one where it was injected.
-    package func confirm() async throws {
+    public func confirm() async throws {
         guard let fault else { preconditionFailure("a drill must inject the fault before it confirms it") }
         let isFoundLate = plan.variant?.kind == .foundLate
         let lateBackup = isFoundLate ? scenario?.backup : nil
@@ -40,21 +40,19 @@ package actor CaseRun {
     }
 
     /// Follows the runbook's section exactly as it is written.
-    ///
-    /// A scenario may inject a fault in the middle of the section. The section then starts over.
-    package func followSection(of scenario: Scenario) async throws {
+    public func followSection(of scenario: Scenario) async throws {
         adoptExpectation(of: scenario)
         try await run(FollowSection(scenario: scenario, fault: fault, plan: plan))
     }
 
     /// Waits until the lab is healthy with all its replicas, the fault is gone, and every store accepts writes again.
-    package func settle() async throws { try await run(settling) }
+    public func settle() async throws { try await run(settling) }
 
     /// Reads every write back, and then checks that the recovery is complete and lasts.
     ///
     /// Differences between the surveys do not make this method throw. They are judged at the end of the case, because some
     /// data changes by itself.
-    package func checkLedger() async throws {
+    public func checkLedger() async throws {
         try await run(
             ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
             Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain(),
@@ -62,7 +60,7 @@ package actor CaseRun {
     }
 
     /// Runs all phases of a case.
-    package func play(_ scenario: Scenario) async throws {
+    public func play(_ scenario: Scenario) async throws {
         try await steadyState(of: scenario)
         try await inject(scenario.fault)
         try await confirm()
@@ -77,11 +75,12 @@ package actor CaseRun {
     /// the recovery.
     package func leaveToAPerson(_ scenario: Scenario) {
         adoptExpectation(of: scenario)
-        pendingHandOver = HandOver(scenario: scenario, moment: runner.lab.now)
+        pendingHandOver = HandOver(moment: runner.lab.now)
     }
 
     /// The lab that is broken and recovered.
-    package nonisolated var system: any SystemUnderTest { runner.lab.system }
+    public nonisolated var system: any SystemUnderTest { runner.lab.system }
+    package nonisolated var lab: any RunningLab { runner.lab.system }
 
     private var settling: Settle { Settle(fault: fault, expectation: scenario?.expect, plan: plan) }
 

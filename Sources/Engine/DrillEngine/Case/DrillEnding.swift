@@ -2,7 +2,7 @@ import Evidence
 import Judges
 
 /// An error that ends a drill early, with the result that the case gets.
-package enum DrillEnding: Error, CustomStringConvertible {
+public enum DrillEnding: Error, CustomStringConvertible {
     /// The section did not bring the lab back, or something was lost.
     case failed(String)
     /// The drill proved nothing: the fault did not take effect, the lab was not healthy, or a [HUMAN] item could not be
@@ -14,7 +14,7 @@ package enum DrillEnding: Error, CustomStringConvertible {
     }
 
     /// The reason, without the result.
-    package var description: String {
+    public var description: String {
         switch self {
         case .failed(let reason), .unproven(let reason): reason
         }

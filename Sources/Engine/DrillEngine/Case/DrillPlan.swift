@@ -15,8 +15,6 @@ package struct DrillPlan: Sendable {
     package var row: RecoveryMap.Row
     /// SHA-256 of the drill's own sources; nil if they could not be read.
     package var drillSHA256: String?
-    /// The values of the `<placeholders>` in the section's blocks.
-    package var bindings: [String: String]
     /// The actions of the simulated operator at [HUMAN] items.
     package var human: HumanTable
     /// Wrong values that the simulated operator types, by the secret's name; only tests set this.
@@ -52,7 +50,7 @@ package struct DrillPlan: Sendable {
     var recordings: String?
 
     package init(
-        drill: String, caseName: String, section: Section, row: RecoveryMap.Row, bindings: [String: String],
+        drill: String, caseName: String, section: Section, row: RecoveryMap.Row,
         human: HumanTable, stepDeadline: Duration
     ) {
         self.drill = drill
@@ -60,7 +58,6 @@ package struct DrillPlan: Sendable {
         declaredName = caseName
         self.section = section
         self.row = row
-        self.bindings = bindings
         self.human = human
         self.stepDeadline = stepDeadline
     }

@@ -9,7 +9,7 @@ import Synchronization
 
 /// Follows sections of a runbook on the operator's side of the sandbox, and writes every event to the journal.
 struct SectionPlayer: Sendable {
-    let system: any SystemUnderTest
+    let system: any RunningLab
     let journal: Journal
     let secrets: [String: String]
     let learnSecrets: @Sendable () -> Void
@@ -17,7 +17,6 @@ struct SectionPlayer: Sendable {
     let title: String
     let stepDeadline: Duration
     let say: @Sendable (String) -> Void
-    var bindings: [String: String] = [:]
     /// Wrong values that the simulated operator types in place of secrets, by the secret's name; only tests set this.
     var slips: [String: String] = [:]
     /// Receives the steps' output in place of the journal if it may quote a backup of production; otherwise nil.
@@ -41,7 +40,7 @@ struct SectionPlayer: Sendable {
         let manualStepObjection = Mutex<Objection?>(nil)
         let outcome = try await OperatorShell.with(launch) { shell in
             await SectionFollower.follow(
-                section, in: shell, human: human, bindings: bindings,
+                section, in: shell, human: human,
                 stepDeadline: stepDeadline,
                 errands: { step in
                     do { return try await perform(step) } catch {
@@ -65,8 +64,8 @@ struct SectionPlayer: Sendable {
     }
 
     private func perform(_ step: ManualAction) async throws -> ManualActionReport {
-        if step.isAtTheMachines { try await beforeTouchingMachines() }
-        return try await system.perform(step)
+        try await beforeTouchingMachines()
+        return try await system.manualSteps.perform(step)
     }
 
     private func writeToJournal(_ event: SectionEvent) throws {
@@ -153,7 +152,7 @@ struct SectionPlayer: Sendable {
         var expiredWait = outcome.secondsOfExpiredStep.map { seconds in
             Objection.Wait(from: now - seconds, to: now)
         }
-        if case .failed = outcome.end, let step = outcome.steps.last, let system = system.surveyed {
+        if case .failed = outcome.end, let step = outcome.steps.last {
             let cause = await StoppedStep(
                 step: step, section: section, system: system, hasWaited: expiredWait != nil,
                 secondsSinceSectionBegan: now - began.seconds

@@ -8,7 +8,7 @@ import Runbooks
 struct StoppedStep {
     let step: StepRecord
     let section: Section
-    let system: any SurveyedSystem
+    let system: any RunningLab
     /// Whether the step ran into the drill's timeout, or into that of its own command.
     let hasWaited: Bool
     let secondsSinceSectionBegan: Double

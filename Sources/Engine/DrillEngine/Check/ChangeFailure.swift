@@ -67,7 +67,6 @@ extension CaseContext {
 
     /// Secrets are removed from the output now, because it is shortened later and half a secret would not be recognised.
     func brokenServices(since moment: Double, ignoring ignored: Set<String>) async -> [BrokenService] {
-        guard let system = system.surveyed else { return [] }
         let all = await system.brokenServices(since: now - moment)
         return all.filter { !ignored.contains($0.name) }.map { service in
             var service = service

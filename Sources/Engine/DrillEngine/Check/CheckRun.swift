@@ -16,7 +16,7 @@ package struct CheckRun: Sendable {
     ///   - recordings: A folder in which the case's record is saved for this project's own tests; nil to save none.
     ///   - hasClients: Whether clients will write to the lab's stores, although the case may be a fidelity gate.
     package static func run(
-        _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
+        _ label: CaseLabel, on system: any RunningLab, draft: VerdictDraft,
         quietRuns: QuietRuns? = nil, recordings: String? = nil, round: CaseContext.Round = .only,
         hasClients: Bool = false,
         _ body: @Sendable (CheckRun) async throws -> Void
@@ -38,7 +38,7 @@ package struct CheckRun: Sendable {
     }
 
     /// The lab, which was healthy before the first check.
-    package var system: any SystemUnderTest { lab.system }
+    package var system: any RunningLab { lab.system }
 
     /// The output of the commands in `parity.yml`, as run on the lab's machines.
     package var observed: [ParityObservation] { lab.draft.run.record.observed }

@@ -3,11 +3,11 @@ package import Evidence
 import Judges
 
 /// A check that a healthy lab is enough like production; it needs neither a fault nor a section of the runbook.
-package struct FidelityGate: Sendable, CustomStringConvertible {
+public struct FidelityGate: Sendable, CustomStringConvertible {
     /// The name, such as `Parity`, that is used in verdicts, in the policy of `drillctl gate`, and for the test suite.
-    package let name: String
+    public let name: String
     /// One sentence that says what this check proves about the lab.
-    package let summary: String
+    public let summary: String
     let judgesDrift: Bool
     package let check: @Sendable (CheckRun) async throws -> Void
     /// The title of the section with which ``check`` changes the lab; nil if it changes nothing.
@@ -25,7 +25,7 @@ package struct FidelityGate: Sendable, CustomStringConvertible {
     }
 
     /// Its summary, which Swift Testing shows for the test case.
-    package var description: String { summary }
+    public var description: String { summary }
 }
 
 extension DrillFixture {

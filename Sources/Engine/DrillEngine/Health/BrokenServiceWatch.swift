@@ -8,7 +8,7 @@ import Machines
 package struct BrokenServiceWatch: Sendable {
     private static let deathsOfALoop = 3
 
-    private let system: any SurveyedSystem
+    private let system: any RunningLab
     /// The names of the services that kept dying before the change.
     private let ignored: Set<String>
     /// How many seconds all other services must have run before a crashing service counts as broken.
@@ -21,7 +21,7 @@ package struct BrokenServiceWatch: Sendable {
     private let earlierSeconds: Double
 
     package init(
-        of system: any SurveyedSystem, ignoring ignored: Set<String>, calmSeconds: Double = 30,
+        of system: any RunningLab, ignoring ignored: Set<String>, calmSeconds: Double = 30,
         neededUnits: Set<String> = [], earlierSeconds: Double = 0
     ) {
         self.system = system

@@ -98,7 +98,7 @@ extension [Service] {
     }
 }
 
-extension SurveyedSystem {
+extension RunningLab {
     /// Reads the services, with their crashes since `moment`, which is in seconds since the start of the case.
     ///
     /// A busy machine may not answer, so the reading is retried for a while.

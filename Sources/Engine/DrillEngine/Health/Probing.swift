@@ -11,7 +11,7 @@ package final class Probing: Sendable {
     ///
     /// - Parameter judged: The names of the probes that can fail the case. Their outages are measured exactly.
     package func start(in lab: CaseContext, judging judged: Set<String> = []) {
-        guard let system = lab.system.surveyed else { return }
+        let system = lab.system
         let shortestPause = Double(lab.slowdown)
         isFaultConfirmed.store(false, ordering: .relaxed)
         let monitor = ProbeMonitor(

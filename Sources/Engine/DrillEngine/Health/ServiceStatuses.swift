@@ -26,7 +26,7 @@ extension CaseContext {
     ///
     /// A service that the boot has started for the first time must run for 30 s, as it must after a change.
     func recordServices(afterBootAt moment: Double, in record: inout CaseRecord) async throws {
-        guard let system = system.surveyed, let earlier = record.survey?.services?.after else {
+        guard let earlier = record.survey?.services?.after else {
             return
         }
         let known = Set(earlier.map(\.label))

@@ -10,8 +10,8 @@ struct EarlyReading: Sendable {
     /// A digest of the profile's settings that decide what a survey reads.
     private let inputs: String
 
-    init?(of sandbox: Sandbox, profile: any Profile) async throws {
-        guard let system = try profile.system(in: sandbox).surveyed else { return nil }
+    init(of sandbox: Sandbox, profile: any Profile) async throws {
+        let system = try profile.system(in: sandbox)
         inputs = try Self.inputs(of: profile)
         survey = try await system.settledSurvey()
     }

@@ -17,17 +17,7 @@ package struct SandboxRoll: Sendable {
         package let isOwned: Bool
 
         /// The sorted names of the sandbox's machines.
-        package var machines: [String] {
-            if let machines = record?.machines { return machines.sorted() }
-            // If the record does not list the machines, every folder that contains a VM disk counts as one.
-            let shared = RunFolders.shared(in: folder)
-            let names = (try? FileManager.default.contentsOfDirectory(atPath: shared)) ?? []
-            let namesWithDisk = names.filter { name in
-                let disk = SharedPath("\(shared)/\(name)/overlay.qcow2")
-                return (try? disk.exists()) == true
-            }
-            return namesWithDisk.sorted()
-        }
+        package var machines: [String] { record?.machines.sorted() ?? [] }
 
         /// The details needed to enter the sandbox; nil if its owner has exited or does not allow visitors yet.
         package var wayIn: WayIn? { isOwned ? WayIn(folder: folder) : nil }

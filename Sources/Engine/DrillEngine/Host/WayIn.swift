@@ -19,7 +19,7 @@ package struct WayIn: Sendable, Codable {
     /// Another process can read that file to run commands on the operator's side, which this function also sets up.
     ///
     /// - Throws: An error of the file system.
-    package static func leave(to system: any SystemUnderTest) throws {
+    package static func leave(to system: any RunningLab) throws {
         let sandbox = system.sandbox
         // Unlike a drill, the person who enters may see uncommitted files.
         let operatorSide = try system.operatorRoot(isDrilled: false)

@@ -83,9 +83,7 @@ package final class LedgerClients: Sendable {
     {
         var plan = LedgerPlan(
             prefix: sandbox.id, epoch: epoch, authority: stores.authority,
-            credentials: stores.builtIn.credentials, burst: "/sandbox/\(WriteBurst.file)",
-            stores: stores.builtIn.stores)
-        plan.clients = stores.clients
+            burst: "/sandbox/\(WriteBurst.file)", clients: stores.clients)
         plan.prompt = "/sandbox/\(name).prompt"
         return plan
     }
@@ -109,7 +107,7 @@ package final class LedgerClients: Sendable {
     /// - Parameter turn: Pass 0, 1, 2 and so on for repeated calls on the same lab. Each write has a number, and a
     ///   store may refuse a number that it already has. So each turn gets its own 4,000 numbers.
     static func write(
-        to system: any SystemUnderTest, turn: Int = 0, during work: () async throws -> Void = {}
+        to system: any RunningLab, turn: Int = 0, during work: () async throws -> Void = {}
     ) async throws {
         let journal = URL(filePath: system.sandbox.log("further-writes-\(turn)"))
         let firstNumber = firstRound.upperBound + 4_000 * turn
@@ -244,7 +242,7 @@ package final class LedgerClients: Sendable {
     private func shortenReadTimeouts() throws {
         let stores = try LedgerJournal(contentsOf: journal.path).stores
         var plan = plan
-        plan.clients = plan.clients?.map { client in
+        plan.clients = plan.clients.map { client in
             var client = client
             let lastWrite = stores[client.name]?.history.writes.last
             if lastWrite?.outcome != .acknowledged { client.readTimeout /= 5 }

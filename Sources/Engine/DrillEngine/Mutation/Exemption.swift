@@ -32,7 +32,7 @@ enum Exemption: Hashable {
     }
 
     private static func skippedBadNights(of one: DrillCase) -> [Exemption] {
-        guard let night = one.night else { return [] }
+        let night = one.night
         return night.exemptions.keys.map { kind in
             let isSkippedByCaseItself = night.ownExemptions.contains(kind)
             return .skipBadNight(kind, ofCase: isSkippedByCaseItself ? one.name : nil)
@@ -60,7 +60,7 @@ enum Exemption: Hashable {
         case .skipRestart:
             return [Trial(without: one, asWritten: one)]
         case .skipBadNight(let kind, _):
-            let couldRunVariant = one.night?.obstacles[kind] == nil
+            let couldRunVariant = one.night.obstacles[kind] == nil
             guard couldRunVariant else { return [] }
             // The skipped variant is compared with the ordinary case.
             let variant = one.with(NightVariant(kind, of: one.name))
@@ -118,8 +118,8 @@ extension Exemption: Alteration {
 
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
-        if case .mayDiffer(let entry, _) = self { scenario.rules?.mayDiffer.removeAll { $0 == entry } }
-        if self == .skipRestart { scenario.rules?.skipRestart = nil }
+        if case .mayDiffer(let entry, _) = self { scenario.rules.mayDiffer.removeAll { $0 == entry } }
+        if self == .skipRestart { scenario.rules.skipRestart = nil }
         return scenario
     }
 }

@@ -66,7 +66,7 @@ extension Mutation: Alteration {
         if self == .faultOff { scenario.fault = scenario.fault.switchedOff }
         // Do not require an empty section to print a message about lost writes. The case would fail for the missing
         // message, but it must fail because the lab stays broken.
-        if self == .emptySection { scenario.lossNotice = nil }
+        if self == .emptySection { scenario.mustReport = nil }
         return scenario
     }
 }

@@ -226,7 +226,7 @@ package final class MutationRun: Sendable {
             return earlierVerdict
         }
         let ending = try await fixture.drill(plan, in: run) { caseRun in
-            let scenario = try caseRun.system.scenario(of: one.plain)
+            let scenario = try caseRun.lab.scenario(of: one.plain)
             try await caseRun.play(alteration.applied(to: scenario))
         }
         announceFinishedRun()

@@ -1,3 +1,4 @@
+import Basics
 package import Machines
 package import Operator
 
@@ -23,14 +24,14 @@ package struct ManualSteps: Sendable {
     }
 
     /// Does a manual step at the machines, and reports what the person saw and did.
-    ///
-    /// - Returns: Nil for a step that is done elsewhere, such as fetching a disk. Such a step is left to the caller.
-    package func perform(_ step: ManualAction) async throws -> ManualActionReport? {
+    package func perform(_ step: ManualAction) async throws -> ManualActionReport {
         switch step {
         case .bringBack: try await bringBack()
         case .powerCycle: try await powerCycle()
         case .replace: try await forMachinesThatAreOff("put a blank machine in the place of", replace)
-        case .fetchDisk, .takeDiskBack, .tellBox: nil
+        case .fetchDisk, .takeDiskBack, .tellBox:
+            throw DrillError(
+                "`\(step.rawValue)` needs an off-site box, which no lab has", next: "remove this `does`")
         }
     }
 

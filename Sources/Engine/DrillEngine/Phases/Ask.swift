@@ -32,8 +32,8 @@ package struct Ask: Phase {
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         // A survey begins only when the lab is healthy, so the lab has been healthy since the last one began.
-        guard let system = lab.system.surveyed,
-            let healthySince = record.survey?.lastReadingBegan
+        let system = lab.system
+        guard let healthySince = record.survey?.lastReadingBegan
         else { return }
         if mayDisturbLaterSurvey { return }
         // The requests are sent at most once before a reboot, and once after it.
@@ -92,7 +92,7 @@ struct AskAfterRecovery: Phase {
     let cause = Verdict.Cause.answers
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, record.surveysData, lab.system.surveyed != nil,
+        guard let rules = record.rules, record.surveysData,
             let quietRuns = lab.quietRuns, let survey = record.survey
         else { return }
         let mayAnswerDifferently = survey.hasOtherSetUp(by: rules) || survey.hasOtherPermissions(by: rules)

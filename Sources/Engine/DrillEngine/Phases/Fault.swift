@@ -1,43 +1,25 @@
 import DrillManifest
 import Evidence
-import Foundation
 import Judges
 import Surveys
 
 /// Injects the fault, and records how many seconds of writes each store may lose.
-///
-/// Some cases inject a second fault in the middle of the recovery, which is a relapse. Times still count from the first
-/// fault.
 struct Inject: Phase {
     let cause = Verdict.Cause.fault
     let fault: any FaultInjector
     var backup: Scenario.Backup?
-    var isRelapse = false
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        if isRelapse {
-            try await inject(loggingLabStateAs: "the middle of the recovery", in: lab, &record)
-            // The first fault has already recorded the losses that the backup and the case allow.
-            recordAllowedLoss(fault.allowedLoss, in: &record)
-            return
-        }
         record.draft.fault = .init(kind: fault.kind, target: fault.target)
-        let moment = try await inject(loggingLabStateAs: "steady state", in: lab, &record)
-        let lossByStore = allowedLoss(at: moment, record)
-        recordAllowedLoss(lossByStore, in: &record)
+        let moment = try await inject(in: lab, &record)
+        record.draft.ledger.concededSeconds.merge(allowedLoss(at: moment, record)) { _, new in new }
         record.injected = moment
-        record.injectedAt = Date(timeIntervalSinceNow: moment - lab.now)
         record.confirmed = nil
         lab.probing.start(in: lab)
     }
 
-    private func recordAllowedLoss(_ secondsByStore: [String: Double], in record: inout CaseRecord) {
-        record.draft.ledger.concededSeconds.merge(secondsByStore) { _, new in new }
-    }
-
     /// Returns the moment when the injection began, in seconds since the start of the case.
-    @discardableResult
-    private func inject(loggingLabStateAs state: String, in lab: CaseContext, _ record: inout CaseRecord)
+    private func inject(in lab: CaseContext, _ record: inout CaseRecord)
         async throws -> Double
     {
         let name = "\(fault.kind) on \(fault.target)"
@@ -45,7 +27,7 @@ struct Inject: Phase {
         let isFirstFault = record.injected == nil
         if isFirstFault { await lab.trace(\.beforeFault, &record) }
         let moment = try lab.mark(
-            .inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
+            .inject(.init(fault: fault.kind, target: fault.target, detail: "from steady state")))
         lab.say("injecting \(name)")
         try await unprovenOnError(cause, "\(name) could not be injected") { try await fault.inject() }
         return moment
@@ -77,7 +59,6 @@ struct Confirm: Phase {
     ///
     /// It is nil except in the bad-night variant "found late".
     var lateBackup: Scenario.Backup?
-    var isRelapse = false
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         let seen = try await unprovenOnError(.notConfirmed, "the fault was not confirmed") {
@@ -87,7 +68,6 @@ struct Confirm: Phase {
             .confirmed(.init(fault: fault.kind, target: fault.target, vantage: fault.vantage, seen: seen)))
         lab.probing.faultIsConfirmed()
         lab.say("the fault is confirmed", seen: seen)
-        guard !isRelapse else { return }
         record.confirmed = moment
         record.draft.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
         try await workBeforeSection(confirmedAt: moment, in: lab, &record)

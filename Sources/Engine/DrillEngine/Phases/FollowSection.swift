@@ -1,7 +1,6 @@
 import Boundary
 import DrillManifest
 import Evidence
-import Foundation
 import Judges
 import Operator
 import Runbooks
@@ -17,7 +16,6 @@ struct FollowSection: Phase {
         let confirmed = record.confirmed ?? 0
         try await Self.requireWrites(to: fault?.bystanders ?? [], since: confirmed, in: lab)
         let player = makePlayer(confirmedAt: confirmed, in: lab, record)
-        try await followUntilRelapse(with: player, in: lab, &record)
         let outputs =
             if plan.variant?.kind == .startedOver {
                 try await StartingOver(scenario: scenario, plan: plan, player: player).follow(
@@ -26,18 +24,19 @@ struct FollowSection: Phase {
                 try await player.follow(plan.section, filling: &record)
             }
         try lab.mark(.followed(.init(steps: record.draft.steps.count)))
-        if let notice = scenario.lossNotice {
-            checkLossNotice(notice, in: outputs, isLossCertain: isLossCertain(in: lab, record), &record)
+        if let words = scenario.mustReport, !outputs.contains(where: { $0.contains(words) }) {
+            // `mustReport` can be about anything. But a case that takes a backup restores it, and so loses the later writes.
+            let prefix = record.backedUp == nil ? "" : "writes are lost, but "
+            record.section.silence = prefix + "no step of the section printed \"\(words)\""
         }
         record.section.healsItself = scenario.healsItself
-        record.endSection(of: scenario, at: lab.now)
+        record.endSection(at: lab.now)
     }
 
     private func makePlayer(confirmedAt confirmed: Double, in lab: CaseContext, _ record: CaseRecord)
         -> SectionPlayer
     {
         var player = lab.player(human: plan.human, stepDeadline: plan.stepDeadline)
-        player.bindings = plan.bindings
         player.slips = plan.slips
         if record.withholdsOutput { player.backupOutput = lab.backupOutput }
         // A store with a replica must keep accepting writes while one machine is broken. Check that before a manual
@@ -46,53 +45,6 @@ struct FollowSection: Phase {
             try await Self.requireWrites(to: fault?.survivors ?? [], since: confirmed, in: lab)
         }
         return player
-    }
-
-    private func followUntilRelapse(
-        with player: SectionPlayer, in lab: CaseContext, _ record: inout CaseRecord
-    )
-        async throws
-    {
-        guard let relapse = scenario.relapse else { return }
-        guard let stepsBeforeRelapse = plan.section.ending(after: relapse.after) else {
-            throw Objection.unproven(
-                cause,
-                "no item of the section says \"\(relapse.after)\", after which this case injects the fault again"
-            )
-        }
-        try await player.follow(stepsBeforeRelapse, filling: &record)
-        try await Inject(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
-        try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
-    }
-
-    /// Whether this case, which requires a loss notice, is known to lose writes.
-    private func isLossCertain(in lab: CaseContext, _ record: CaseRecord) -> Bool {
-        // In a lab that is defined in Swift, a case requires a message from the runbook only if it loses writes.
-        let isFromManifest = lab.system.surveyed != nil
-        if !isFromManifest { return true }
-        // In a manifest, `mustReport` can require a message about anything. But a case that takes a backup is expected
-        // to restore it, and so to lose the later writes.
-        let hasTakenBackup = record.backedUp != nil
-        return hasTakenBackup
-    }
-
-    /// Records if the section has not printed the required message about lost writes; `Settle` then fails the case.
-    private func checkLossNotice(
-        _ notice: Scenario.LossNotice, in outputs: [String], isLossCertain: Bool, _ record: inout CaseRecord
-    ) {
-        guard outputs.contains(where: { $0.contains(notice.words) }) else {
-            let prefix = isLossCertain ? "writes are lost, but " : ""
-            record.section.silence = prefix + "no step of the section printed \"\(notice.words)\""
-            return
-        }
-        guard let findLastSurvivingWrite = notice.lastSurvivor else { return }
-        if let time = findLastSurvivingWrite(outputs) {
-            record.ledger.reportedLoss = record.injectedAt?.timeIntervalSince(time)
-        } else {
-            record.section.silence =
-                "writes are lost, but no step of the section printed the time of the last surviving "
-                + "commit; see docs/reference/runbooks.md"
-        }
     }
 
     private static func requireWrites(to stores: Set<String>, since confirmed: Double, in lab: CaseContext)
@@ -111,8 +63,7 @@ struct FollowSection: Phase {
 
 extension CaseRecord {
     /// After a recovery by hand the end time is not known yet, and `Settle` records it when the probes succeed.
-    mutating func endSection(of scenario: Scenario, at moment: Double) {
-        ledger.mayExceedBudget = scenario.lossNotice?.mayExceedBudget == true
+    mutating func endSection(at moment: Double) {
         section.isFollowed = true
         if !section.isByHand { followed = moment }
     }
@@ -154,17 +105,16 @@ extension SectionPlayer {
         // blame then.
         let isSectionAltered = record.draft.mutation != nil
         guard !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
-        return await system.surveyed?.lack(shownBy: lastStep)
+        return await system.lack(shownBy: lastStep)
     }
 }
 
 /// Records that a person will repair the lab by hand, as in `drillctl break`, so the section's steps are not run.
 struct HandOver: Phase {
     let cause = Verdict.Cause.section
-    let scenario: Scenario
     let moment: Double
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        record.endSection(of: scenario, at: moment)
+        record.endSection(at: moment)
     }
 }

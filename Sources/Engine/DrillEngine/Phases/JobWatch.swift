@@ -3,12 +3,12 @@ package import Surveys
 
 /// Surveys the lab between its scheduled jobs, to find out which job has destroyed data.
 private actor JobWatch {
-    private let system: any SystemUnderTest
+    private let system: any RunningLab
     private let record: CaseRecord
     private var jobsSinceLastSurvey: [String] = []
     private(set) var damage: [JobDamage] = []
 
-    init(of system: any SystemUnderTest, _ record: CaseRecord) {
+    init(of system: any RunningLab, _ record: CaseRecord) {
         self.system = system
         self.record = record
     }
@@ -37,7 +37,6 @@ private actor JobWatch {
     /// If the survey fails, the result is empty, and the next survey can still find the damage.
     private func newDifferences() async -> [SurveyComparison.ItemFinding] {
         guard let survey = record.survey, let rules = record.rules,
-            let system = system.surveyed,
             let current = try? await system.survey(withData: true, after: survey.before)
         else { return [] }
         let beforeJobs = survey.readings.last?.comparison?.differences ?? []

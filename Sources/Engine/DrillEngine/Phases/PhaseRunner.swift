@@ -13,7 +13,7 @@ package actor PhaseRunner {
     /// Runs phases in their order, on the shared record.
     ///
     /// - Parameter system: Replaces `lab.system` for these phases, because a changed project may have other probes.
-    package func run(_ phases: [any Phase], on system: (any SystemUnderTest)? = nil) async throws {
+    package func run(_ phases: [any Phase], on system: (any RunningLab)? = nil) async throws {
         var lab = lab
         lab.system = system ?? lab.system
         try await update { [lab] record in try await lab.run(phases, filling: &record) }

@@ -19,7 +19,8 @@ package struct Reboot: Phase {
     }
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, let system = lab.system.surveyed else { return }
+        guard let rules = record.rules else { return }
+        let system = lab.system
         let skipped = "The machines were not restarted after \(record.subject)"
         if let reason = rules.skipRestart { return record.draft.note("\(skipped): \(reason)") }
         let secretsReason = lab.secretStore.hasChanged() ? "the files in /safe have changed" : nil
@@ -41,7 +42,7 @@ package struct Reboot: Phase {
 
     /// Starts the lab again with `restart`, and repeats the checks of its health, the fault, the writes and the survey.
     package func check(
-        _ system: any SurveyedSystem, in lab: CaseContext, _ record: inout CaseRecord,
+        _ system: any RunningLab, in lab: CaseContext, _ record: inout CaseRecord,
         after restart: (inout CaseRecord) async throws -> Void
     ) async throws {
         try await namingBoot(in: &record) { record in

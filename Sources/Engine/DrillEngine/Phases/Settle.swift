@@ -140,7 +140,7 @@ struct Settle: Phase {
     /// - Returns: What the checks have observed, and the moment at which the lab's probes succeeded.
     private func awaitHealth(of lab: CaseContext) async throws -> (seen: [String: String], at: Double) {
         // Fail at once if a probe needs a machine that is off. In a recovery by hand, the person may still switch it on.
-        if !plan.isByHand, let (probe, machine) = try await lab.system.surveyed?.probeWithoutMachine() {
+        if !plan.isByHand, let (probe, machine) = try await lab.system.probeWithoutMachine() {
             let words = Explanation(
                 ["\(complaint): \(probe): \(machine) is still off"], next: StoppedStep.switchingOn)
             throw Objection.failed(cause, words, withoutOutput: words)
@@ -192,7 +192,7 @@ struct Settle: Phase {
     /// Surveys the lab with its data; nil if the survey fails, or if this case does not judge data.
     private func survey(of lab: CaseContext, _ record: CaseRecord) async -> LabSurvey? {
         guard record.surveysData, let first = record.survey?.before else { return nil }
-        return try? await lab.system.surveyed?.survey(withData: true, after: first)
+        return try? await lab.system.survey(withData: true, after: first)
     }
 
     /// Waits until the lab matches its baseline, and returns false if it matched at once.

@@ -24,7 +24,8 @@ package struct WatchCrashes: Phase {
     }
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let system = lab.system.surveyed, let injected = record.injected else { return }
+        let system = lab.system
+        guard let injected = record.injected else { return }
         let outcome = try await makeWatch(of: system, since: injected, in: lab, record).run()
         let namesCrashingBefore = record.crashes.restless
         let newlyCrashing = outcome.dying.filter { service in !namesCrashingBefore.contains(service.name) }
@@ -39,7 +40,7 @@ package struct WatchCrashes: Phase {
     }
 
     private func makeWatch(
-        of system: any SurveyedSystem, since injected: Double, in lab: CaseContext, _ record: CaseRecord
+        of system: any RunningLab, since injected: Double, in lab: CaseContext, _ record: CaseRecord
     ) -> CrashWatch {
         let mustHideLabOutput = record.withholdsOutput
         let isAfterChange = watchesNew
@@ -70,7 +71,8 @@ struct StayHealthy: Phase {
     let cause = Verdict.Cause.health
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let system = lab.system.surveyed, record.injected != nil else { return }
+        let system = lab.system
+        guard record.injected != nil else { return }
         // The probes and the crash watch run at the same time, which saves time in a stable lab.
         async let probesSucceed = system.isStillHealthy()
         try await lab.run([WatchCrashes()], filling: &record)

@@ -18,7 +18,7 @@ struct FirstSurvey: Phase {
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         record.rules = scenario.rules
         try await unprovenOnError(cause, notHealthyAtStart) { try await scenario.arrange?() }
-        guard scenario.rules != nil, let system = lab.system.surveyed else { return }
+        let system = lab.system
         // If the shared quiet runs do not exist yet, they are made now, in a second sandbox beside the case's own.
         let sharedQuietRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
         let began = lab.now
@@ -29,7 +29,7 @@ struct FirstSurvey: Phase {
         record.survey = survey
     }
 
-    private func firstSurvey(of system: any SurveyedSystem, in lab: CaseContext, withData: Bool) async throws
+    private func firstSurvey(of system: any RunningLab, in lab: CaseContext, withData: Bool) async throws
         -> LabSurvey
     {
         // An early survey is out of date if the scenario has changed the lab since.
@@ -64,11 +64,11 @@ package struct StartClients: Phase {
     package init() {}
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        let system = lab.system.surveyed
-        async let reading = system?.services(since: lab.now - [Service].memory, in: lab.evidence.journal)
+        let system = lab.system
+        async let reading = system.services(since: lab.now - [Service].memory, in: lab.evidence.journal)
         let complaint = record.isDrill ? notHealthyAtStart : "the base's lab was not healthy at the start"
         try await unprovenOnError(cause, complaint) { try await lab.clients.begin() }
-        guard let services = try await reading else { return }
+        let services = try await reading
         record.crashes.restless = services.restless
         record.survey?.services = ServicesRecord(before: services.compactMap(\.status))
     }
@@ -80,36 +80,18 @@ struct Steady: Phase {
     let scenario: Scenario
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        // To save time, the probes run while the clients start, unless they may need the clients' writes.
+        // To save time, the probes run while the clients start.
         let runProbes = scenario.steady
-        async let earlyProbes = mayProbeWhileClientsStart ? runProbes() : nil
+        async let probes = runProbes()
         try await StartClients().run(in: lab, &record)
-        let began = lab.now
         // An error of the probes is thrown only below, where it makes the case unproven.
-        let earlyResult: Result<[String: String]?, any Error>
-        do { earlyResult = .success(try await earlyProbes) } catch { earlyResult = .failure(error) }
+        let result: Result<[String: String], any Error>
+        do { result = .success(try await probes) } catch { result = .failure(error) }
         try await unprovenOnError(cause, notHealthyAtStart) {
-            try await letClientsWrite(since: began, in: lab)
-            let earlyOutput = try earlyResult.get()
-            let probeOutput = if let earlyOutput { earlyOutput } else { try await runProbes() }
+            let seen = try result.get()
             if let backup = scenario.backup { try await take(backup, in: lab, &record) }
-            try lab.mark(.steady(.init(seen: probeOutput, seconds: lab.now)))
+            try lab.mark(.steady(.init(seen: seen, seconds: lab.now)))
         }
-    }
-
-    private var mayProbeWhileClientsStart: Bool {
-        // Probes that are written in Swift may need the clients' writes. Those of a manifest do not.
-        let areProbesFromManifest = scenario.rules != nil
-        let timeForClientsToWrite = scenario.history
-        return areProbesFromManifest && timeForClientsToWrite == .zero
-    }
-
-    private func letClientsWrite(since began: Double, in lab: CaseContext) async throws {
-        guard scenario.history > .zero else { return }
-        lab.say("clients write for \(scenario.history.inWords) before anything happens")
-        try await Task.sleep(for: scenario.history)
-        // Without an acknowledged write, the drill could not notice a loss.
-        try await lab.clients.awaitAcknowledgedWrites(since: began)
     }
 
     private func take(_ backup: Scenario.Backup, in lab: CaseContext, _ record: inout CaseRecord) async throws

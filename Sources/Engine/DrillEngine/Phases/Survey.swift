@@ -13,9 +13,8 @@ package struct Survey: Phase {
     package init(settling: Duration) { self.settling = settling }
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, var survey = record.survey,
-            let system = lab.system.surveyed
-        else { return }
+        guard let rules = record.rules, var survey = record.survey else { return }
+        let system = lab.system
         lab.say("comparing the lab with its state before \(record.event)")
         let began = lab.now
         let labAgeBeforeSurvey = lab.draft.age
@@ -99,7 +98,7 @@ extension CaseContext {
     func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {
         // If the fault strikes twice, the verdict uses the surveys around the first fault. Do not overwrite them.
         guard round != .second else { return }
-        guard record.surveysData, var survey = record.survey, let system = system.surveyed else { return }
+        guard record.surveysData, var survey = record.survey else { return }
         let began = now
         survey.history[keyPath: moment] = await system.traces(after: survey.before)
         survey.seconds += now - began

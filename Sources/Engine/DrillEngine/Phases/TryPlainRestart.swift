@@ -35,7 +35,7 @@ struct TryPlainRestart: Phase {
     ///
     /// - Parameter pauses: How much longer the client of each store pauses in a slow lab.
     private static func outages(
-        of restart: PlainRestart, in system: any SurveyedSystem, probes: Set<String>, pauses: [String: Double]
+        of restart: PlainRestart, in system: any RunningLab, probes: Set<String>, pauses: [String: Double]
     ) async throws -> [String: Double] {
         let timeout = Duration.seconds(600)
         _ = try await system.becomesHealthy(within: timeout)

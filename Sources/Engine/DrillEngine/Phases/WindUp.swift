@@ -25,15 +25,15 @@ struct WindUp: Phase {
         let hasBegunChange = record.injected != nil
         let mayHaveLostWrites = record.isDrill ? hasFailedAfterFault : hasBegunChange
         let wasAlreadyReadBack = !record.ledger.readings.isEmpty
-        guard mayHaveLostWrites, lab.system.surveyed != nil, !wasAlreadyReadBack else { return }
+        guard mayHaveLostWrites, !wasAlreadyReadBack else { return }
         if await lab.clients.readBackBrokenLab() { try? ReadBack.recordReading(.broken, in: lab, &record) }
     }
 
     private func addLikelyCauses(in lab: CaseContext, _ record: inout CaseRecord) async {
         guard let ending = record.ending, ending.result == .failed, let confirmedAt = record.confirmed,
-            !record.mayQuoteBackup, let system = lab.system.surveyed
+            !record.mayQuoteBackup
         else { return }
-        for cause in await system.likelyCauses(of: ending.reason, since: lab.now - confirmedAt) {
+        for cause in await lab.system.likelyCauses(of: ending.reason, since: lab.now - confirmedAt) {
             record.draft.advise(cause)
         }
     }

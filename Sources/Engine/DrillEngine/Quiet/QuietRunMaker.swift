@@ -65,10 +65,8 @@ struct QuietRunMaker: QuietRunSource {
 }
 
 extension DrillFixture {
-    /// Returns nil if the profile does not support surveys.
-    package func quietRuns(of plan: DrillPlan) -> QuietRuns? {
+    package func quietRuns(of plan: DrillPlan) -> QuietRuns {
         let profile = environment.profile
-        guard profile.abilities.isSurveyed else { return nil }
         let name = plan.declaredName
         let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
         let repeatableRequests = plan.section.requests.compactMap(\.alone)
@@ -85,6 +83,6 @@ extension DrillFixture {
     /// A case calls this before it starts its own sandbox. Otherwise it would need two sandboxes at the same time: its
     /// own, and one for the quiet runs.
     package func awaitPlainQuietRuns(of plan: DrillPlan) async throws {
-        _ = try await quietRuns(of: plan)?.plain(in: .queue) { plan.say("\(plan.title): \($0)") }
+        _ = try await quietRuns(of: plan).plain(in: .queue) { plan.say("\(plan.title): \($0)") }
     }
 }

@@ -19,7 +19,7 @@ struct QuietSandbox {
     private var completedStages = 0
     private var hasFailedRequest = false
 
-    private var system: any SurveyedSystem { lab.system }
+    private var system: any RunningLab { lab.system }
     private var slowdown: Int { system.sandbox.provider.slowdown }
 
     init(_ lab: ScratchSandbox, of source: QuietRunMaker, plan: QuietRun.Plan) async throws {

@@ -22,7 +22,7 @@ package struct Specification: Codable, Sendable {
     private(set) var mayBeChance = false
 
     /// Chooses the questions for a healthy lab, asks them twice, and keeps the answers that were the same both times.
-    package init(of system: any SurveyedSystem, surveyedAs survey: LabSurvey, behindLogins: Bool = false)
+    package init(of system: any RunningLab, surveyedAs survey: LabSurvey, behindLogins: Bool = false)
         async throws
     {
         // The probes run first, because their connections show which ports are in use.
@@ -41,7 +41,7 @@ package struct Specification: Codable, Sendable {
         answers.leaveOut(other.answers.varying)
     }
 
-    mutating func confirm(in system: any SurveyedSystem) async throws {
+    mutating func confirm(in system: any RunningLab) async throws {
         let round = try await system.answers(untilLike: self)
         try round.requireLogins()
         if answers.differsByTimeout(from: round) || answers.hasTimeout { mayBeChance = true }

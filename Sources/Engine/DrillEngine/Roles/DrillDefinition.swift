@@ -22,25 +22,23 @@ package struct DrillDefinition: Sendable {
 }
 
 /// One way in which a drill breaks the lab.
-package struct DrillCase: Sendable, Hashable, CustomStringConvertible {
+public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// The name of its drill.
-    package let drill: String
+    public let drill: String
     /// Its name in verdicts and in RECOVERY_MAP.md.
-    package private(set) var name: String
+    public private(set) var name: String
     /// The capabilities that a provider must have to run this case.
     package let needs: Set<Capability>
     /// A description of the case in a few lines, for `drillctl explain`.
     package let details: [String]
     /// Whether the lab recovers from this case's fault by itself, without the runbook's section.
     package let healsItself: Bool
-    /// Words that identify the runbook step after which the fault strikes again; nil if it strikes only once.
-    package let relapse: String?
     /// Whether the case needs machines that enforce limits on memory and on the number of processes.
     package var needsLimits = false
     /// Whether the case restores real backups from production; if so, nothing may leave its sandbox.
     package var readsRealBackups = false
-    /// Nil without a manifest.
-    package var night: NightTerms?
+    /// Which variants of a bad night it has.
+    package var night = NightTerms()
     /// The differences between the surveys that this case allows, such as `db: table sessions`.
     package var mayDiffer: [String] = []
     /// The reason why this case does not restart the machines after the recovery; nil if it restarts them.
@@ -51,18 +49,17 @@ package struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// Describes a case; see the properties.
     package init(
         drill: String, name: String, needs: Set<Capability> = [], details: [String] = [],
-        healsItself: Bool = false, relapse: String? = nil
+        healsItself: Bool = false
     ) {
         self.drill = drill
         self.name = name
         self.needs = needs
         self.details = details
         self.healsItself = healsItself
-        self.relapse = relapse
     }
 
     /// Its name, which Swift Testing shows for the test case.
-    package var description: String { name }
+    public var description: String { name }
 
     /// This case without its bad-night variant, as the profile declares it.
     package var plain: DrillCase { with(nil) }

@@ -2,7 +2,7 @@
 ///
 /// The injector never undoes the fault. Only the runbook recovers from it.
 /// ``inject()`` can succeed without any effect, so ``confirm()`` must observe the fault from another place.
-package protocol FaultInjector: Sendable {
+public protocol FaultInjector: Sendable {
     /// The kind of fault in a few words, as verdicts record it.
     var kind: String { get }
     /// The part of the lab that the fault hits.
@@ -36,21 +36,21 @@ package protocol FaultInjector: Sendable {
 
 extension FaultInjector {
     /// By default, no store may lose an acknowledged write.
-    package var allowedLoss: [String: Double] { [:] }
+    public var allowedLoss: [String: Double] { [:] }
     /// By default, no store has to keep working during the fault.
-    package var bystanders: Set<String> { [] }
+    public var bystanders: Set<String> { [] }
     /// By default, no store is redundant.
-    package var survivors: Set<String> { [] }
+    public var survivors: Set<String> { [] }
     /// By default, there is nothing to prepare.
-    package func prepare() async throws {}
+    public func prepare() async throws {}
     /// By default, the injector cannot check whether the fault is gone.
-    package func isGone() async throws -> Bool? { nil }
+    public func isGone() async throws -> Bool? { nil }
 
     /// A copy of this injector whose ``inject()`` does nothing.
     ///
     /// A control uses this copy to test ``confirm()``. Without a fault, ``confirm()`` must throw, and the case must be
     /// unproven.
-    package var switchedOff: any FaultInjector { SwitchedOffFault(fault: self) }
+    public var switchedOff: any FaultInjector { SwitchedOffFault(fault: self) }
 }
 
 private struct SwitchedOffFault: FaultInjector {

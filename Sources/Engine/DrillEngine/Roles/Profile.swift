@@ -18,6 +18,7 @@ package protocol Profile: Sendable {
     var drills: [DrillDefinition] { get }
     /// Its fidelity gates.
     var gates: [FidelityGate] { get }
+    var abilities: ProfileAbilities { get }
     /// The file of its runbook.
     var runbookPath: String { get }
 
@@ -36,16 +37,10 @@ package protocol Profile: Sendable {
     /// The secrets in a sandbox's or a checkpoint's secret store, by name.
     func secrets(in folder: String) throws -> [String: String]
     /// Returns the interface to the lab in a sandbox of this profile, without contacting that lab.
-    func system(in sandbox: Sandbox) throws -> any SystemUnderTest
+    func system(in sandbox: Sandbox) throws -> any RunningLab
 }
 
 extension Profile {
-    /// By default, a profile has no fidelity gates.
-    package var gates: [FidelityGate] { [] }
-
-    /// By default, the files in the profile's folder.
-    package var profileFiles: ProfileFiles { ProfileFiles(folder: folder) }
-
     /// Returns the drill with this name, in any letter case.
     ///
     /// - Throws: `DrillError` if there is no such drill. The error lists all names, and may suggest a similar one.

@@ -2,12 +2,8 @@ package import DrillManifest
 package import Machines
 package import Runbooks
 
-/// What a profile can do beyond ``Profile``, whose requirements are released.
-///
-/// The defaults are those of a user's own type.
+/// What the engine needs to know of a profile's manifest.
 package struct ProfileAbilities: Sendable {
-    /// Whether its lab has surveys and quiet runs.
-    package var isSurveyed = false
     /// The hosts outside the sandbox that the lab may reach during a drill; a name may have wildcards.
     package var hostsDuringDrills: [String] = []
     /// The text of the manifest's `logins`, for a cache key; nil if it has none.
@@ -22,13 +18,4 @@ package struct ProfileAbilities: Sendable {
     package var addSurveyInputs: @Sendable (inout CacheKey, DrillCase?) throws -> Void = { _, _ in }
 
     package init() {}
-}
-
-/// A profile of this package.
-package protocol OwnProfile: Profile {
-    var ownAbilities: ProfileAbilities { get }
-}
-
-extension Profile {
-    package var abilities: ProfileAbilities { (self as? any OwnProfile)?.ownAbilities ?? ProfileAbilities() }
 }

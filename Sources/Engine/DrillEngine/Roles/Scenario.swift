@@ -1,10 +1,9 @@
-package import Foundation
 package import Judges
 
 /// What is special about one case: its fault, the preparation for it, and any extra checks of the recovery.
 ///
 /// The checks of the lab's health and of the ledger are not here, because every case has them.
-package struct Scenario: Sendable {
+public struct Scenario: Sendable {
     /// A check of the lab, which returns an observation for each part that it checked.
     package typealias Check = @Sendable () async throws -> [String: String]
 
@@ -28,51 +27,24 @@ package struct Scenario: Sendable {
         }
     }
 
-    /// The message that a section must print about lost writes; a section that hides a loss fails.
-    package struct LossNotice: Sendable {
-        /// The words that one of the section's steps must print.
-        package var words: String
-        /// Whether the case may lose more writes than RECOVERY_MAP.md allows.
-        ///
-        /// For example, the case may assume that the backup was already broken and nobody had noticed.
-        package var mayExceedBudget = false
-        /// Reads from the output of the section's steps the time of the last write that was not lost.
-        ///
-        /// This property is nil if the section does not have to print that time.
-        package var lastSurvivor: (@Sendable ([String]) -> Date?)?
-
-        /// Creates a notice that only requires the section to print these words.
-        package init(words: String) { self.words = words }
-    }
-
     /// The fault to inject.
-    package var fault: any FaultInjector
+    public var fault: any FaultInjector
     /// Brings the lab into the state in which the case begins, before the clients start.
     package var arrange: (@Sendable () async throws -> Void)?
     /// Checks that the lab is in the state in which the case begins; it runs after the clients have started to write.
     package var steady: Check
-    /// How long the clients write before the fault.
-    ///
-    /// For example, a case can lose 30 s of writes only if the clients have written for 30 s.
-    package var history = Duration.zero
     /// The backup to take before the fault.
     package var backup: Backup?
-    /// A second fault that strikes in the middle of the section; the section then starts over.
-    ///
-    /// The fault strikes after the step whose text contains `after`, such as "Unseal each sealed node".
-    package var relapse: (after: String, fault: any FaultInjector)?
-    /// The message that the section must print about lost writes.
-    package var lossNotice: LossNotice?
+    /// The words that a step must print, such as a warning of lost writes.
+    package var mustReport: String?
     /// Waits for this case's own conditions after the recovery, in addition to the lab's health.
     package var expect: Check?
     /// Whether the lab recovers by itself, so that the section only has to verify the recovery.
     package var healsItself = false
     /// Finds the production backups that the section restores, and makes them visible to its steps.
     package var realBackups: (@Sendable () async throws -> RealBackups)?
-    /// The profile's definition of this case; only labs that support surveys set it.
-    package var declared: DrillCase?
-    /// What the recovery must achieve besides a healthy lab and a complete ledger; nil if the lab does not support surveys.
-    package var rules: RecoveryRules?
+    /// What the recovery must achieve besides a healthy lab and a complete ledger.
+    package var rules = RecoveryRules()
 
     /// Creates a scenario from a fault and from `steady`, which checks the lab beforehand.
     package init(fault: any FaultInjector, steady: @escaping Check) {

@@ -12,8 +12,6 @@ package struct Stores: Sendable {
     package var environment: [String: String] = [:]
     /// How long a store may take to acknowledge a write after it has recovered.
     package var timeout: Duration
-    /// The stores of the built-in profile `lab`, which describes them here and not in ``clients``.
-    package var builtIn: (stores: [StorePlan], credentials: String) = ([], "")
     /// The stores whose clients write only rarely, such as a Git repository.
     ///
     /// A long time without a write does not prove that one of these stores is down. So it makes the case unproven, and
@@ -28,5 +26,5 @@ package struct Stores: Sendable {
     }
 
     /// The names of all stores.
-    package var names: [String] { builtIn.stores.map(\.store.rawValue) + clients.map(\.name) }
+    package var names: [String] { clients.map(\.name) }
 }

@@ -43,10 +43,7 @@ extension Checkout {
         if let folder = profile.profileFiles.tree?.folder {
             return ProfileMaterials(named: profile.name, coversRepository: folder == path)
         }
-        let manifest = "\(profile.folder)/\(ProfileMaterials.manifest)"
-        return ProfileMaterials(
-            folder: relativePath(of: profile.folder),
-            hasManifest: FileManager.default.fileExists(atPath: manifest))
+        return ProfileMaterials(folder: relativePath(of: profile.folder))
     }
 
     /// Computes the digests of a profile that is in a user's repository.

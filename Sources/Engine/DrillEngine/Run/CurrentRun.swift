@@ -130,7 +130,7 @@ package actor CurrentRun {
         return draft
     }
 
-    private func addBaseline(of system: any SystemUnderTest, to draft: inout VerdictDraft) async throws {
+    private func addBaseline(of system: any RunningLab, to draft: inout VerdictDraft) async throws {
         do {
             draft.baseline = try await sharedBaseline(readFrom: system)
         } catch {
@@ -188,7 +188,7 @@ package actor CurrentRun {
     }
 
     /// The first case that asks reads the baseline; if that fails, each waiting case tries with its own sandbox.
-    private func sharedBaseline(readFrom system: any SystemUnderTest) async throws -> any Baseline {
+    private func sharedBaseline(readFrom system: any RunningLab) async throws -> any Baseline {
         try await eventually("the lab's state is recorded", within: .seconds(240), every: .seconds(1)) {
             [baseline] in
             try await baseline.value { try await system.baseline() }

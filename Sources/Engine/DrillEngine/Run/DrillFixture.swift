@@ -61,7 +61,7 @@ package struct DrillFixture: Sendable {
         plan.variant = one.variant
         adjust(&plan)
         let (verdict, evidence) = try await drill(plan, in: run) { caseRun in
-            try await body(caseRun, caseRun.system.scenario(of: one.plain))
+            try await body(caseRun, caseRun.lab.scenario(of: one.plain))
         }
         return .ran(verdict, evidence)
     }

@@ -8,7 +8,7 @@ enum Hold {
     private static let longestHold = Duration.seconds(12 * 3600)
 
     /// Prints how to enter and release the sandbox, and waits until the user releases it.
-    static func keep(_ system: any SystemUnderTest, because reason: String) async {
+    static func keep(_ system: any RunningLab, because reason: String) async {
         let sandbox = system.sandbox
         // `drillctl release` removes this file.
         let holdFile = "\(sandbox.folder)/hold"

@@ -36,7 +36,7 @@ struct Inspection: Sendable {
     }
 
     let profile: any Profile
-    let system: any SystemUnderTest
+    let system: any RunningLab
     private var sandbox: Sandbox { system.sandbox }
 
     /// Checks that production cannot be reached from the sandbox, its machines or the operator's side.
@@ -56,8 +56,6 @@ struct Inspection: Sendable {
 
     /// Returns the software versions of a checkpoint, from the cache if possible.
     func cachedOrObserved(for fixture: DrillFixture) async throws -> Parity {
-        // Only a manifest lists its inputs for a cache key.
-        guard profile.abilities.isSurveyed else { return try await observe() }
         let key = try cacheKey(of: fixture.checkpoint)
         let cache = fixture.environment.cache
         if let data = try? await cache.data(kind: "parity", key: key),
@@ -87,7 +85,7 @@ struct Inspection: Sendable {
     /// Returns the software versions that the machines really have, and the lab's stand-ins.
     func observe() async throws -> Parity {
         let manifest = try ParityManifest(
-            contentsOf: "\(profile.folder)/parity.yml", architecture: sandbox.plan.architecture.kernelName)
+            contentsOf: "\(profile.folder)/parity.yml", architecture: Architecture.host.kernelName)
         let observations = sandbox.machines.isEmpty ? [] : try await observeAll(manifest.components)
         let allComponents = manifest.components + builtInStandIns(missingFrom: manifest)
         return Parity(observations: observations, substitutions: allComponents.substitutions)

@@ -8,7 +8,7 @@ package import Surveys
 
 /// A temporary sandbox for trying out runbook sections; it produces no verdict and no evidence.
 package struct ScratchSandbox: Sendable {
-    package let system: any SurveyedSystem
+    package let system: any RunningLab
     private let profile: any Profile
     private let secrets: [String: String]
     private let journal: Journal
@@ -29,9 +29,7 @@ package struct ScratchSandbox: Sendable {
         async throws -> Value
     {
         try await sandbox.closing { sandbox in
-            guard let system = try profile.system(in: sandbox).surveyed else {
-                throw NotYet("the lab cannot be surveyed")
-            }
+            let system = try profile.system(in: sandbox)
             try await Inspection(profile: profile, system: system).proveIsolation { _ in }
             let secrets = try profile.secrets(in: sandbox.safe)
             let journal = try Journal(

@@ -126,9 +126,9 @@ struct LearnUsualChanges: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async {
         guard needsToKnowWhichStepsChangeLab, record.surveysData,
-            let system = lab.system.surveyed, let first = record.survey?.before
+            let first = record.survey?.before
         else { return }
-        await lab.stepWatch.learn(since: first) { try? await system.survey(withData: true, after: first) }
+        await lab.stepWatch.learn(since: first) { try? await lab.system.survey(withData: true, after: first) }
     }
 
     private var needsToKnowWhichStepsChangeLab: Bool {

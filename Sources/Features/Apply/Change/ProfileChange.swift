@@ -194,7 +194,8 @@ package struct ProfileChange: Sendable {
     package func offerNewPackages(in sandbox: Sandbox, builtBy builder: CheckpointBuilder, progress: BringUp)
         async throws
     {
-        guard !rollout.isEmpty, var image = builder.image else { return }
+        guard !rollout.isEmpty else { return }
+        var image = builder.image
         try await after.operatorSide.ansible.fetch(into: cache, progress: progress)
         let new = try await after.offeredPackages(cache: cache).filter { !image.offers.contains($0) }
         guard !new.isEmpty else { return }
@@ -248,7 +249,7 @@ package struct ProfileChange: Sendable {
         try await after.gitOps?.images(in: after.testbed(in: sandbox)).inUse ?? []
     }
 
-    package func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem {
+    package func changedSystem(in sandbox: Sandbox) throws -> any RunningLab {
         try after.system(in: sandbox, changedFrom: before)
     }
 

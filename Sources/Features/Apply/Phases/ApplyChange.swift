@@ -105,7 +105,7 @@ struct ApplyChange: Phase {
         var limits = LowerLimits(from: servicesBefore, to: servicesAfter, inFiles: change.lowerMemoryLimits)
         guard !limits.isEmpty else { return }
         // A limit without a peak stays unproven.
-        limits.peaks = (try? await lab.system.surveyed?.memoryPeaks()) ?? [:]
+        limits.peaks = (try? await lab.system.memoryPeaks()) ?? [:]
         if let check = limits.check { lab.addCheck(check, to: &record) }
         guard record.holds else { return }
         if let doubt = limits.doubt { return record.doubts.append(doubt) }
@@ -117,9 +117,7 @@ struct ApplyChange: Phase {
     ///
     /// The wait ends early if a service is certain to stay broken.
     private func awaitHealth(of lab: CaseContext, _ record: CaseRecord) async throws -> [String: String] {
-        guard let system = lab.system.surveyed else {
-            return try await lab.system.becomesHealthy(within: change.settling)
-        }
+        let system = lab.system
         let watch = watchForBrokenServices(of: system, at: lab.now, record)
         do {
             return try await watch.during { try await system.becomesHealthy(within: change.settling) }
@@ -129,7 +127,7 @@ struct ApplyChange: Phase {
         }
     }
 
-    private func watchForBrokenServices(of system: any SurveyedSystem, at now: Double, _ record: CaseRecord)
+    private func watchForBrokenServices(of system: any RunningLab, at now: Double, _ record: CaseRecord)
         -> BrokenServiceWatch
     {
         let crashingBeforeChange = record.crashes.restless
@@ -147,7 +145,7 @@ struct ApplyChange: Phase {
     /// Nil if the lab enforces memory limits, because a limit that is too low then shows itself by a crash.
     private func servicesIfLimitsAreIgnored(in lab: CaseContext) async throws -> [Service]? {
         guard !lab.system.sandbox.provider.enforcesLimits else { return nil }
-        return try await lab.system.surveyed?.services(since: 0, in: lab.evidence.journal) ?? []
+        return try await lab.system.services(since: 0, in: lab.evidence.journal)
     }
 }
 

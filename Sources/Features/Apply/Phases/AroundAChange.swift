@@ -65,7 +65,7 @@ struct SurveyBase: Phase {
         // With `drillctl apply --after`, this phase runs before and after the restore. The earlier survey shows which
         // data the restore has added.
         let beforeRestore = record.survey.take()?.before
-        guard let system = lab.system.surveyed else { return }
+        let system = lab.system
         async let refusedLogins = change.refusedLogins(in: system.sandbox)
         try await record.doubtOnError(.survey, "the base's lab could not be surveyed") { record in
             let began = lab.now

@@ -58,7 +58,8 @@ private struct ReplacePods: Phase {
     let deployments: [String]
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let system = lab.system.surveyed, !deployments.isEmpty else { return }
+        let system = lab.system
+        guard !deployments.isEmpty else { return }
         lab.say("replacing the pods of \(deployments.inWords), to check that the change survives a restart")
         let watch = BrokenServiceWatch(of: system, ignoring: record.crashes.restless)
         try await Reboot(timeout: change.settling).check(system, in: lab, &record) { record in

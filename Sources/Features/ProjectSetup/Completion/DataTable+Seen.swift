@@ -9,7 +9,7 @@ import ManifestLab
 import Surveys
 
 extension DataTable {
-    /// Builds the table by running the lab's backup jobs in a scratch sandbox; nil for a lab without a manifest.
+    /// Builds the table by running the lab's backup jobs in a scratch sandbox.
     ///
     /// Nothing depends on the table, so a failure gives an empty table with a remark instead of an error.
     package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable?
@@ -21,7 +21,7 @@ extension DataTable {
     static func seen(in environment: DrillEnvironment, verdicts: [Verdict], found: (DataCoverage) -> Void)
         async throws -> DataTable?
     {
-        guard let profile = environment.profile as? ManifestProfile else { return nil }
+        let profile = environment.manifestProfile
         var coverage: DataCoverage?
         do {
             try await ScratchSandbox.with(environment.prepare()) { scratch in

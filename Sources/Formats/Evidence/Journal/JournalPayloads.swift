@@ -53,7 +53,7 @@ extension JournalEntry {
 
     /// A section that was followed to its end.
     package struct Followed: Codable, Sendable, Equatable {
-        /// How many steps were run in all, including those before a relapse.
+        /// How many steps were run in all.
         package var steps: Int
 
         /// Records the end of a section.

@@ -70,6 +70,6 @@ extension EvidenceStore {
         guard let quoting else { return nil }
         return
             "\(quoting.folder.path) may quote your real backup, since an older drillctl has stored its output; "
-            + "move \(root.path) out of the repository, keep it private, and run that case again (docs/reference/upgrade.md)"
+            + "move \(root.path) out of the repository, keep it private, and run that case again (see drillctl's CHANGELOG.md)"
     }
 }

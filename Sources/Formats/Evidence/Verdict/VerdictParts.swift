@@ -75,7 +75,7 @@ extension Verdict {
         package var providerLimits: [String]?
         /// How the guests' instructions were run, such as `emulation` or `kvm`; `none` for containers.
         package var accelerator: String
-        /// The profile, such as `lab`.
+        /// The profile, such as `cluster`.
         package var profile: String
         /// Versions seen in the guests, by component.
         package var observed: [String: String]

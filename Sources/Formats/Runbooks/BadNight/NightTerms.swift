@@ -14,6 +14,9 @@ package struct NightTerms: Sendable, Hashable {
     /// The variants that the case's own `skipBadNight` names, not counting its drill's.
     package let ownExemptions: Set<NightVariant.Kind>
 
+    /// The terms of a case that has each variant.
+    package init() { ownExemptions = [] }
+
     /// Reads the entries of a drill and of one of its cases.
     package init(drill: YAMLMapping, case one: YAMLMapping) throws(YAMLError) {
         if one["backup"]?.oneOrMany().isEmpty != false { obstacles[.foundLate] = "the case has no `backup`" }

@@ -3,8 +3,6 @@ import Foundation
 
 /// What the check knows about the profile that would drill a runbook; nil parts are not checked, as the report says.
 package struct CheckedProfile {
-    /// The names of the placeholders that the sandbox has values for.
-    package var bindings: Set<String> = []
     /// The `[HUMAN]` items that the simulated operator plays.
     package var playedItems: Set<String> = []
     /// What a manual step may name under `does`.
@@ -17,8 +15,6 @@ package struct CheckedProfile {
     package var operatorPrograms: ProgramSet?
     /// The programs of the machines.
     package var machinePrograms: ProgramSet?
-    /// Programs that are known to be missing, for a side whose programs are not known.
-    package var lacking: Set<String> = []
     /// Returns why a line names production, or nil.
     package var addressCheck: (String) -> String? = { _ in nil }
 
@@ -35,11 +31,6 @@ package struct CheckedProfile {
 
     /// A profile of which nothing is known.
     package init() {}
-
-    /// What the `lab` profile lacks for certain, since it has no Kubernetes.
-    package static let kubernetesPrograms: Set<String> = [
-        "argocd", "crictl", "ctr", "docker", "docker-compose", "helm", "k3s", "kubectl", "longhornctl",
-    ]
 
     /// Sentences about what cannot be checked because it is not known.
     package var gaps: [String] {

@@ -2,32 +2,6 @@
 package enum RunbookCheck {
     static let noDrill = "no drill tests this section; give it a row in RECOVERY_MAP.md"
 
-    /// A finding for every section that has steps or is named in the map, in the order of the lines, without notes.
-    ///
-    /// - Parameters:
-    ///   - map: the rows of one profile.
-    ///   - bindings: the names of the placeholders that the sandbox has values for.
-    ///   - playedItems: the [HUMAN] items that the simulated operator plays. They must equal `Step.item`, except for
-    ///     white space, as they must when the section is followed.
-    ///   - addressCheck: returns why a line names an address of prod, or nil.
-    package static func findings(
-        runbook: Runbook, map: [RecoveryMap.Row], bindings: Set<String>, playedItems: Set<String>,
-        addressCheck: (String) -> String?
-    ) -> [SectionFinding] {
-        withoutActuallyEscaping(addressCheck) { addressCheck in
-            var profile = CheckedProfile()
-            profile.bindings = bindings
-            profile.playedItems = playedItems
-            profile.lacking = CheckedProfile.kubernetesPrograms
-            profile.addressCheck = addressCheck
-            return findings(runbook: runbook, map: map, profile: profile).compactMap { section in
-                var section = section
-                section.findings.removeAll(where: \.isNote)
-                return section.findings.isEmpty && !section.isDrillable ? nil : section
-            }
-        }
-    }
-
     /// A finding for every section that a drill plays or that has anything to do in it, in the order of the lines.
     ///
     /// A heading under a section of the map is part of that section, and has a finding of its own only if the map names it
@@ -234,10 +208,6 @@ private struct Checker {
         let names: [String?] = named.isEmpty ? [nil] : Set(cases).sorted()
         let sections = names.map { builder.section(of: labels, titled: title, case: $0) }
         var findings = sections.flatMap { $0.findings + StepCheck(section: $0, profile: profile).findings }
-        let bound = profile.bindings.sorted().map { "<\($0)>" }.joined(separator: ", ")
-        for index in findings.indices where findings[index].kind == .placeholder && !bound.isEmpty {
-            findings[index].message += " (these have one: \(bound))"
-        }
         if !named.isEmpty, let known = map?.flatMap(\.cases) {
             findings += named.filter { !known.contains($0.name) }.map { name, line in
                 RunbookFinding(

@@ -58,7 +58,7 @@ struct StepCheck {
     }
 
     private mutating func check(_ block: Block, of step: Step, isOnMachine: Bool, isLogin: Bool) {
-        for placeholder in block.placeholders where !profile.bindings.contains(placeholder.name) {
+        for placeholder in block.placeholders {
             let text = "<\(placeholder.name)>"
             report(
                 .placeholder, placeholder.line, Placeholder.unbound(text),
@@ -186,12 +186,7 @@ struct StepCheck {
             checkScript(path, line: line)
         }
         guard !isOwn, !Vocabulary.builtins.contains(program) else { return }
-        guard let programs = isOnMachine ? profile.machinePrograms : profile.operatorPrograms else {
-            guard profile.lacking.contains(call.name) else { return }
-            return report(
-                .missingProgram, line,
-                "`\(program)` is not in the lab; leave the step out, or do it without that program")
-        }
+        guard let programs = isOnMachine ? profile.machinePrograms : profile.operatorPrograms else { return }
         guard programs.has(program) == false else { return }
         let side = isOnMachine ? "on the machines" : "on the operator's side"
         let place = "on: \(profile.machineFiles?.machines(withProgram: call.name).only ?? "MACHINE")"

@@ -66,7 +66,7 @@ package struct MapCheck: Sendable {
     private func mismatch(profile: String, section: String) -> String? {
         guard let runbook = runbooks[profile] else {
             let known = runbooks.keys.sorted().joined(separator: ", ")
-            return "there is no profile \(profile); choose one of: \(known)"
+            return "there is no profile \(profile); remove this row, or choose one of: \(known)"
         }
         let found = runbook.sections(titled: section)
         if found.isEmpty {

@@ -6,7 +6,7 @@ package struct RecoveryMap: Sendable {
         package let file: String
         /// The row's line.
         package let line: Int
-        /// The profile, a folder under `Fixtures/`, for example `lab`.
+        /// The profile, a folder under `Fixtures/`, for example `cluster`.
         package let profile: String
         /// The section's title, white space normalised.
         package let section: String

@@ -33,11 +33,6 @@ package struct GateConfiguration: Sendable {
     /// It is nil if the change is in the repository that has the profiles.
     var clone: ChangedClone?
 
-    /// The names of the profiles that have a manifest.
-    ///
-    /// A verdict of such a profile depends on the profile's whole folder. For a built-in profile, it also depends on the
-    /// shared folder `Ansible/`.
-    var manifestProfiles: Set<String> { Set(profiles.filter(\.value.materials.coversWholeFolder).keys) }
     /// The profiles that are in a user's repository, rather than in the repository of drillctl itself.
     var usersProfiles: [String: ProfileMaterials] { profiles.mapValues(\.materials).filter(\.value.isUsers) }
 
@@ -147,7 +142,7 @@ package struct GateConfiguration: Sendable {
     private func builtInOwners(of path: String) -> Set<String> {
         let parts = path.split(separator: "/").map(String.init)
         if parts.count > 2, parts[0] == "Fixtures" { return [parts[1]] }
-        return parts.first == ProfileMaterials.sharedFolder ? manifestProfiles : []
+        return parts.first == ProfileMaterials.sharedFolder ? Set(profiles.keys) : []
     }
 
     private static func parseMap(_ text: String) throws(GateError) -> RecoveryMap {

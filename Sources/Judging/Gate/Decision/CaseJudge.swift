@@ -216,9 +216,8 @@ struct CaseJudge {
         let changed = Material.allCases.filter { material in
             verdict.materials?[material] != requirement.materials[material]
         }
-        let hasManifest = configuration.manifestProfiles.contains(requirement.profile)
         let isUsersProfile = configuration.usersProfiles[requirement.profile] != nil
-        let names = changed.map { $0.displayName(hasManifest: hasManifest, isUsersProfile: isUsersProfile) }
+        let names = changed.map { $0.displayName(isUsersProfile: isUsersProfile) }
         let files = changedFiles(verdict).inBrackets
         return .drill("since run \(verdict.run) these changed: \(names.joined(separator: ", "))\(files)")
     }

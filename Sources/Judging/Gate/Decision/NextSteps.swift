@@ -90,10 +90,10 @@ enum NextSteps {
         let needsKey = drills.flatMap(\.cases).contains { $0.needs(anyOf: [.signedDrill]) }
         if needsKey { command += keyHint }
         var lines = ["commit everything, then: \(command)"]
-        // For a profile with a manifest, the command may skip a case. For example, containers cannot run a case that
+        // The command may skip a case. For example, containers cannot run a case that
         // needs VMs.
         let hasRunbookDrill = drills.contains { $0.section != nil }
-        if configuration.manifestProfiles.contains(profile), hasRunbookDrill {
+        if hasRunbookDrill {
             lines.append("if that lists a case as not run, also run the command that it names for the case")
         }
         return lines
@@ -109,11 +109,7 @@ enum NextSteps {
             let command = "drillctl run \(names.joined(separator: " ")) --profile \(profile)"
             return needsBadNight ? command + " --bad-night" : command
         }
-        var command = "make drill FILTER='\(names.joined(separator: "|"))'"
-        // Without `PROFILE=`, the command runs the profile that the user chose with `drillctl use`, or else `lab`.
-        // That could be the wrong profile, unless `lab` is the only one.
-        let isLabTheOnlyProfile = Set(configuration.profiles.keys) == ["lab"]
-        if !isLabTheOnlyProfile { command += " PROFILE=\(profile)" }
+        var command = "make drill FILTER='\(names.joined(separator: "|"))' PROFILE=\(profile)"
         if needsBadNight { command += " BAD_NIGHT=1" }
         return command
     }

@@ -91,7 +91,7 @@ struct LabRepositories {
     /// `commit` is a commit of the project.
     func clones(of configuration: GateConfiguration, at commit: String) throws -> ClonesByProfile {
         var byProfile: ClonesByProfile = [:]
-        for profile in configuration.manifestProfiles {
+        for profile in configuration.profiles.keys {
             byProfile[profile] = try clones(of: profile, at: commit)
         }
         return byProfile

@@ -12,16 +12,12 @@ enum Material: String, CaseIterable {
     case runbookFiles
     /// The drill's row in the map, without the columns that `drillctl map update` writes.
     case mapRow
-    /// The playbooks and other files that configure the machines.
-    ///
-    /// For a profile with a manifest, this includes all files of the profile.
+    /// The profile's files, such as its playbooks.
     case plays
     /// Which of the profile's files are executable; a digest of the files' contents does not show that.
     case modes
     /// The other repositories that the profile copies into its lab.
     case clones
-    /// The files from which the machines' image is built.
-    case image
     /// The file `parity.yml`, which lists the lab's stand-ins.
     case parity
     /// The drills and their cases.
@@ -50,7 +46,7 @@ enum Material: String, CaseIterable {
         case .mapRow: .mapRow
         case .plays: .plays
         case .parity: .parity
-        case .runbookFiles, .modes, .clones, .image, .drill, .harness: nil
+        case .runbookFiles, .modes, .clones, .drill, .harness: nil
         }
     }
 
@@ -65,7 +61,7 @@ enum Material: String, CaseIterable {
             return profile.contains(path)
         case .parity:
             return path == "\(profile.folder)/parity.yml"
-        case .modes, .image, .drill, .harness:
+        case .modes, .drill, .harness:
             guard let fileGroup = part else { return false }
             return profile.contains(path, in: fileGroup)
         case .section, .mapRow:
@@ -78,16 +74,15 @@ enum Material: String, CaseIterable {
     }
 
     /// The words for this material in the message "since run X these changed: …".
-    func displayName(hasManifest: Bool, isUsersProfile: Bool) -> String {
+    func displayName(isUsersProfile: Bool) -> String {
         switch self {
         case .section: "the section's text"
         case .runbookFiles: "the runbook's `files` (those that git ignores count too)"
         case .mapRow: "the map's row"
         case .plays where isUsersProfile: "the profile's files"
-        case .plays: hasManifest ? "the profile's files or the Ansible collection" : "plays"
+        case .plays: "the profile's files or the Ansible collection"
         case .modes: "which of the profile's files are executable"
         case .clones: "the files of a seeded clone"
-        case .image: "image"
         case .parity: "parity manifest"
         case .drill: "drill"
         case .harness: isUsersProfile ? "the version of drillctl" : "harness"
@@ -102,7 +97,7 @@ extension ProfileMaterials {
     init(profile: String, reading read: (String) -> String?) {
         guard let text = read("drills/\(profile)/\(Self.manifest)") else {
             // There is no manifest in `drills/`, where users keep their profiles. So this is a built-in profile.
-            self.init(profile: profile, hasManifest: read("Fixtures/\(profile)/\(Self.manifest)") != nil)
+            self.init(profile: profile)
             return
         }
         let root = try? YAMLNode(parsing: text, file: Self.manifest).anyMapping()["root"]?.string()

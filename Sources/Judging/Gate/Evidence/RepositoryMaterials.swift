@@ -42,7 +42,7 @@ extension Repository {
         let digestsByPath = try digests(at: commit) { path in
             dependencies.contains(path) || profile.contains(path)
         }
-        return profile.digest(of: digestsByPath)
+        return SourceDigest.of(digestsByPath)
     }
 
     /// `runbook.files` must not be empty.

@@ -111,10 +111,6 @@ package struct LedgerCheck {
             }
             return .failed(.ledger, complaints.all, withoutOutput: withoutOutput)
         }
-        if let reported = record.ledger.reportedLoss, let excess = accounts.lossBeyond(reported: reported) {
-            // Reporting too small a loss fails the case, even if the real loss is within the allowed limit.
-            return .failed(.ledger, Explanation([excess]))
-        }
         guard accounts.count == record.ledger.stores.count, complaints.all.facts.isEmpty else {
             return .unproven(.ledger, "it is not known whether writes were lost: \(complaints.all)")
         }
@@ -156,14 +152,7 @@ package struct LedgerCheck {
     }
 
     /// The objection to a loss that is larger than the allowed loss (RPO).
-    ///
-    /// Some cases lose more on purpose, to test that the section reports the loss. Such a case has no limit here, but it
-    /// is unproven if nothing was lost.
     private var objectionToAmount: Objection? {
-        if record.ledger.mayExceedBudget {
-            guard ledger.lost == 0 else { return nil }
-            return .unproven(.ledger, "no write was lost, so there was no loss to report")
-        }
         guard let excess = record.ledger.budget?.excess(of: ledger, discarded: discardedSeconds) else {
             return nil
         }

@@ -23,23 +23,3 @@ extension LossBudget {
         }
     }
 }
-
-extension [LedgerAccount] {
-    /// Names the stores that have lost more writes than the section told the operator; nil if there are none.
-    ///
-    /// - Parameter reported: The loss that the section has reported. For example, 30 means the writes of the last 30 s
-    ///   before the fault. A negative number counts as 0.
-    func lossBeyond(reported: Double) -> String? {
-        let toleranceForClocksAndRounding = 3.0
-        let limit = Swift.max(0, reported) + toleranceForClocksAndRounding
-        var excessiveLosses: [String] = []
-        for account in self {
-            let lostSeconds = account.recoveryPoint ?? 0
-            if lostSeconds > limit {
-                excessiveLosses.append("\(account.store) the last \(lostSeconds.asTime)")
-            }
-        }
-        guard !excessiveLosses.isEmpty else { return nil }
-        return "more was lost than the section reports: \(excessiveLosses.joined(separator: ", "))"
-    }
-}

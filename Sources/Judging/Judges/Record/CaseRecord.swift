@@ -1,5 +1,5 @@
 package import Evidence
-package import Foundation
+import Foundation
 
 /// Everything that the phases of a case have observed, which is the only input of ``Ruling``.
 ///
@@ -66,10 +66,6 @@ package struct CaseRecord: Codable, Sendable {
     package var followed: Double?
     /// The time at which the lab was healthy again.
     package var healthy: Double?
-    /// The date and time at which the fault was injected.
-    ///
-    /// It is saved at that moment and not computed later, because the host's clock may change during the section.
-    package var injectedAt: Date?
     package var section = Section()
     package var ledger = LedgerRecord()
     package var crashes = Crashes()

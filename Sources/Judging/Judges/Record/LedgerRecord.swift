@@ -48,12 +48,6 @@ package struct LedgerRecord: Codable, Sendable {
     package var slowStores: Set<String> = []
     /// The allowed loss (RPO) that RECOVERY_MAP.md gives for the drill.
     package var budget: LossBudget?
-    /// Whether the case loses more writes than ``budget`` on purpose.
-    ///
-    /// Such a case tests that the section tells the operator about the loss.
-    package var mayExceedBudget = false
-    /// The loss that the section reported: the seconds between the last surviving write and the fault.
-    package var reportedLoss: Double?
     /// The seconds between two backups in production.
     package var backupInterval: Double?
     /// The longest time, in seconds, for which an applied change may stop a store from acknowledging writes.

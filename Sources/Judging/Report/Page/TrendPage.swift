@@ -29,7 +29,7 @@ struct TrendPage {
     private init(_ cases: [CaseHistory], profile: String, drill: String, number: Int) {
         let section = cases.last { !$0.section.isEmpty }?.section
         let drawing = TrendDrawing(cases: cases)
-        trendTitle = drill + (section.map { ": \($0)" } ?? "") + (profile == "lab" ? "" : " (\(profile))")
+        trendTitle = drill + (section.map { ": \($0)" } ?? "") + " (\(profile))"
         trendDrawing =
             cases.allSatisfy(\.recoveries.isEmpty)
             ? nil : drawing.svg(title: "Recovery over past runs, \(drill)", prefix: "trend-\(number)")

@@ -48,7 +48,7 @@ extension Testbed {
         let human = try SimulatedHuman(table: .empty, secrets: SecretStore(folder: sandbox.safe).secrets())
         let outcome = try await OperatorShell.with(launch) {
             await SectionFollower.follow(
-                section, in: $0, human: human, bindings: [:], stepDeadline: timeout * slowdown)
+                section, in: $0, human: human, stepDeadline: timeout * slowdown)
         }
         try Task.checkCancellation()
         if let message = outcome.message { throw NotYet(message) }

@@ -10,7 +10,7 @@ import Runbooks
 import Surveys
 
 /// The lab that a manifest describes, in one sandbox.
-struct ManifestSystem: SurveyedSystem {
+struct ManifestSystem: RunningLab {
     let profile: ManifestProfile
     let testbed: Testbed
     /// After a change was applied, the profile that the lab was built from; its stores and surveys are still the ones used.
@@ -20,7 +20,11 @@ struct ManifestSystem: SurveyedSystem {
 
     var sandbox: Sandbox { testbed.sandbox }
 
+    /// Whether the sandbox has only the operator's side, as for a change that is reviewed and not applied.
+    private var isOperatorAlone: Bool { sandbox.machines.isEmpty }
+
     var stores: Stores {
+        if isOperatorAlone { return Stores(clients: [], authority: "/dev/null", timeout: .zero) }
         var stores = Stores(
             clients: (base ?? profile).stores.map { $0.slowed(by: testbed.slowdown) },
             authority: profile.manifest.operatorSide.authority ?? "/dev/null",
@@ -50,11 +54,10 @@ struct ManifestSystem: SurveyedSystem {
             ) { try await found.backup.run(in: testbed) }
         }
         if profile.runbookSettings.mustReport {
-            scenario.lossNotice = entry.mustReport.map(Scenario.LossNotice.init)
+            scenario.mustReport = entry.mustReport
         }
         scenario.expect = { try await found.expect.wait(in: testbed, within: settle) }
         scenario.healsItself = one.healsItself
-        scenario.declared = one
         found.complete(&scenario, in: self)
         return scenario
     }
@@ -181,6 +184,7 @@ struct ManifestSystem: SurveyedSystem {
     }
 
     func lastLogs() async -> [JournalEntry.Logged] {
+        if isOperatorAlone { return [] }
         // Logins are left out: a step that waits makes hundreds, and the transcript has them.
         async let ofMachines = sandbox.lastLogs(
             by: #"""
@@ -227,7 +231,7 @@ extension String {
 
 extension ManifestProfile {
     /// The lab that was built from `base`, checked with the probes of this profile.
-    package func system(in sandbox: Sandbox, changedFrom base: Self) throws -> any SurveyedSystem {
+    package func system(in sandbox: Sandbox, changedFrom base: Self) throws -> any RunningLab {
         ManifestSystem(profile: self, testbed: try testbed(in: sandbox), base: base)
     }
 }

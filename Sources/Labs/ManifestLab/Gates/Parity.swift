@@ -23,7 +23,7 @@ package struct Parity: GateComponent {
 
     /// The gate for any profile, also one that does not list it; `prod` replaces the facts that its manifest names.
     package static func gate(in environment: DrillEnvironment, prod: ProdFacts?) -> FidelityGate {
-        let listed = environment.manifestProfile?.gateComponents["Parity"] as? Parity
+        let listed = environment.manifestProfile.gateComponents["Parity"] as? Parity
         let parity = Parity(prod: prod ?? listed?.prod)
         return FidelityGate(name: "Parity", summary: summary, judgesDrift: judgesDrift) { run in
             try await parity.check(run, folder: environment.profile.folder)

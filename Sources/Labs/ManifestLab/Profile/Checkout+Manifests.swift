@@ -1,18 +1,16 @@
 package import DrillEngine
 package import DrillManifest
-import Foundation
 
 extension Checkout {
-    /// The profile that a folder's manifest describes; nil if it has none.
+    /// The profile of this name.
     ///
     /// - Parameter settings: They may name a runbook to drill in place of the profile's own.
     /// - Throws: `DrillError` if there is no such profile, `YAMLError` for a mistake in its manifest.
-    package func manifestProfile(named name: String, as settings: Settings = .current) throws
-        -> ManifestProfile?
+    package func profile(named name: String, as settings: Settings = .current) throws
+        -> ManifestProfile
     {
         let folder = try folder(ofProfile: name)
         let file = "\(folder)/\(ProfileManifest.fileName)"
-        guard FileManager.default.fileExists(atPath: file) else { return nil }
         return try ManifestProfile(
             name: name, manifest: ProfileManifest(folder: folder, name: relativePath(of: file)),
             collections: ansibleCollections, otherRunbook: settings.runbook)
@@ -20,24 +18,23 @@ extension Checkout {
 }
 
 extension DrillEnvironment {
-    /// Its profile, if a manifest describes that.
-    package var manifestProfile: ManifestProfile? { profile as? ManifestProfile }
+    /// Its profile, with all that the engine's ``Profile`` leaves out.
+    package var manifestProfile: ManifestProfile {
+        guard let profile = profile as? ManifestProfile else {
+            preconditionFailure("every profile has a manifest")
+        }
+        return profile
+    }
 
     /// Its profile, for a command that applies changes.
     ///
-    /// - Throws: `DrillError` if that has no manifest.
+    /// - Throws: `DrillError` outside a project, where there are only the installed files.
     package func profileForChanges() throws -> ManifestProfile {
-        guard let manifestProfile else {
-            guard checkout.kind != .installation else {
-                throw DrillError(
-                    "this folder belongs to no project",
-                    lastSeen:
-                        "it has neither drills/NAME/\(ProfileManifest.fileName) nor \(ProjectLink.file)",
-                    next: ProjectLink.adviceWithoutProject)
-            }
+        guard checkout.kind != .installation else {
             throw DrillError(
-                "profile \(profile.name) has no profile.yml, which says how a change is applied",
-                next: "choose another with --profile")
+                "this folder belongs to no project",
+                lastSeen: "it has neither drills/NAME/\(ProfileManifest.fileName) nor \(ProjectLink.file)",
+                next: ProjectLink.adviceWithoutProject)
         }
         return manifestProfile
     }

@@ -4,9 +4,8 @@ import Machines
 import Runbooks
 
 extension ManifestProfile {
-    package var ownAbilities: ProfileAbilities {
+    package var abilities: ProfileAbilities {
         var abilities = ProfileAbilities()
-        abilities.isSurveyed = true
         if !manifest.logins.isEmpty {
             abilities.logins = "\(manifest.logins.map { [$0.url, $0.user, $0.password] })"
         }

@@ -12,7 +12,7 @@ package import Runbooks
 import StrictYAML
 
 /// A profile that is all data: a folder with a `profile.yml`.
-package struct ManifestProfile: OwnProfile {
+package struct ManifestProfile: Profile {
     /// Its name in RECOVERY_MAP.md and in verdicts.
     package let name: String
     package let manifest: ProfileManifest
@@ -201,7 +201,7 @@ package struct ManifestProfile: OwnProfile {
         var plan = DrillPlan(
             drill: drill.name, caseName: name,
             section: try runbook().section(titled: row.section, drill: drill.name, case: name), row: row,
-            bindings: [:], human: try manualSteps(),
+            human: try manualSteps(),
             stepDeadline: manifest.drills.first { $0.name == drill.name }?.stepTimeout ?? manifest.settle)
         plan.drillSHA256 = try digest(drill: drill.name, case: name)
         plan.stepDeadline *= provider.slowdown
@@ -221,11 +221,6 @@ package struct ManifestProfile: OwnProfile {
             throw DrillError(
                 "profile \(name) needs \(needs.map(\.rawValue).sorted().joined(separator: ", ")), which \(provider.name) lack",
                 next: "do not set a provider")
-        }
-        guard try Architecture.chosen() == .host else {
-            throw DrillError(
-                "the image of profile \(name) is a container image, so it is built only for this host's processor",
-                next: "leave ARCH out")
         }
         guard plan.sharedFolder == nil || !provider.capabilities.contains(.ownKernel) else {
             throw DrillError(
@@ -276,7 +271,7 @@ package struct ManifestProfile: OwnProfile {
         try SecretStore(folder: folder).secrets()
     }
 
-    package func system(in sandbox: Sandbox) throws -> any SystemUnderTest {
+    package func system(in sandbox: Sandbox) throws -> any RunningLab {
         ManifestSystem(profile: self, testbed: try testbed(in: sandbox))
     }
 

@@ -38,10 +38,10 @@ package actor FailedBuild {
         let new = builder
         // A change of `image.offers` does not count, because new offers can be delivered to running machines.
         var image = old.image
-        image?.offers = new.image?.offers ?? []
+        image.offers = new.image.offers
         let isSame: KeyValuePairs = [
             "the provider": old.provider.name == new.provider.name,
-            "`tools`": old.tools == new.tools && old.image?.programs == new.image?.programs,
+            "`tools`": old.tools == new.tools && old.image.programs == new.image.programs,
             "`image`": image == new.image && old.plan.diskMB == new.plan.diskMB
                 && original.manifest.image.users == edited.manifest.image.users,
             "`machines`": old.plan.machines == new.plan.machines && old.plan.hosts == new.plan.hosts
@@ -62,7 +62,7 @@ package actor FailedBuild {
     /// Gives the operator the files as they are now, runs the steps that are left, and waits until the lab is healthy.
     package func resume(with builder: CheckpointBuilder) async throws {
         guard let lab = builder.manifestLab else {
-            throw DrillError("the profile has no manifest")
+            throw DrillError("this build has no machines")
         }
         if let tree = lab.profile.manifest.files.tree {
             delivered.formUnion(tree.paths + lab.profile.profileFiles.pathsOfClones)
@@ -73,6 +73,6 @@ package actor FailedBuild {
 }
 
 extension CheckpointBuilder {
-    /// The provisioning that this builder runs; nil if the profile has no manifest.
+    /// The provisioning that this builder runs; nil if it builds no machines.
     fileprivate var manifestLab: ManifestProvisioning? { profile as? ManifestProvisioning }
 }

@@ -27,8 +27,8 @@ struct ManifestProvisioning: StagedProfile {
         let furtherMB = entries.map { $0.disks.reduce(0) { $0 + $1.sizeMB } }
         var plan = LabPlan(
             profile: profile.name, folder: snapshot.map { "\($0.path)/files" } ?? profile.folder,
-            architecture: .host, machines: machines,
-            diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0), forwards: [])
+            machines: machines,
+            diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0))
         plan.folderEntry = snapshot
         plan.playsNeedVMs = !profile.needs.isEmpty
         if profile.manifest.base == BuiltInBase.threeNodes { plan.sharedFolder = BuiltInBase.volumes }

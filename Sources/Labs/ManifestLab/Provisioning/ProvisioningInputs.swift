@@ -55,7 +55,7 @@ package struct ProvisioningInputs {
         let name = URL(filePath: manifest.folder).standardizedFileURL.lastPathComponent
         let materials =
             manifest.files.tree == nil
-            ? ProfileMaterials(profile: name, hasManifest: true)
+            ? ProfileMaterials(profile: name)
             : ProfileMaterials(named: name, coversRepository: !top.hasSuffix("/drills/\(name)"))
         let links = paths.reduce(into: [String: String]()) {
             $0[$1] = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(top)/\($1)")

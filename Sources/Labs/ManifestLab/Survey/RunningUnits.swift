@@ -20,7 +20,7 @@ struct RunningUnits {
     /// Waits until the lab is healthy; gives up early if one of the units is failed in two checks in a row.
     ///
     /// - Throws: `FailedBoot`.
-    func awaitBoot(of system: some SurveyedSystem, within timeout: Duration) async throws {
+    func awaitBoot(of system: some RunningLab, within timeout: Duration) async throws {
         let deadline = ContinuousClock.now + timeout
         var earlier: [String: String] = [:]
         while true {
@@ -38,7 +38,7 @@ struct RunningUnits {
     }
 
     /// The last error of each of them that has died, by its name.
-    private func failed(in system: some SurveyedSystem) async -> [String: String] {
+    private func failed(in system: some RunningLab) async -> [String: String] {
         let seconds = began.duration(to: .now).seconds
         let services = (try? await testbed.services(since: seconds, onlyDeaths: false)) ?? []
         let dead = names.intersection(services.filter { $0.status?.state == .died }.map(\.name))

@@ -16,9 +16,6 @@ package struct SecretStore: Sendable {
     /// The secret store in a folder.
     package init(folder: String) { self.folder = folder }
 
-    /// Whether the store belongs to a profile with a manifest; only such a store has the operator's `ssh` folder.
-    package var isOfAManifest: Bool { HostFiles.isFolder("\(folder)/\(OperatorSide.ssh)") }
-
     /// Every secret in it, by name: a file's path with `-` for `/`, followed by the keys that lead to a value in it.
     ///
     /// - Throws: `BoundaryError` if a file is a link or cannot be read.

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Basics
-import DrillKit
+import Environments
 import Evidence
 import Foundation
 import Machines
@@ -15,7 +15,7 @@ struct Bench: AsyncParsableCommand {
             Measures everything in one run on one host, and prints Markdown tables with the median, best and \
             worst times. Takes a few minutes.
 
-            For a profile with a manifest, it measures restores until the lab is healthy, an idle sandbox, \
+            It measures restores until the lab is healthy, an idle sandbox, \
             and the cases of some drills, first in sequence and then in parallel. It also tries each \
             `example` under `changes` in a copy of the project. It measures the time from a save to the \
             result of `drillctl watch`, and from `drillctl apply` to its verdict.
@@ -23,18 +23,12 @@ struct Bench: AsyncParsableCommand {
             For a GitOps project without --drill, it measures restores, an idle sandbox, and good and bad \
             saves.
 
-            For the profile lab, it measures cold boots, restores, two restores at once, and how much the \
-            ledger's clients slow the app. From the evidence, it shows how long each phase of each drill \
-            took.
-
             Examples:
-              $ drillctl bench --profile cluster --against lab
-              $ drillctl bench --profile cluster --changes
+              $ drillctl bench --changes
               $ drillctl bench --runs 20
             """)
 
-    @Option(help: "How many restores and saves to measure; by default 5, and 20 for lab.") var runs: Int?
-    @Option(help: "How many cold boots of lab to measure.") var boots = 3
+    @Option(help: "How many restores and saves to measure; by default 5.") var runs: Int?
     @Option(name: .customLong("drill"), help: "The drills whose cases are measured; by default the first.")
     var drills: [String] = []
     @Option(
@@ -44,7 +38,7 @@ struct Bench: AsyncParsableCommand {
     @OptionGroup var choice: ProfileChoice
 
     func validate() throws {
-        if (runs ?? 1) < 1 || boots < 0 { throw ValidationError("Measure at least one restore.") }
+        if (runs ?? 1) < 1 { throw ValidationError("Measure at least one restore.") }
         if changes, against != nil || !drills.isEmpty {
             throw ValidationError("--changes measures no case; leave --drill and --against out.")
         }
@@ -52,7 +46,7 @@ struct Bench: AsyncParsableCommand {
 
     func run() async throws {
         let environment = try choice.environment()
-        if let gitOps = environment.manifestProfile?.gitOps, drills.isEmpty, against == nil {
+        if let gitOps = environment.manifestProfile.gitOps, drills.isEmpty, against == nil {
             let bench = GitOpsBench(environment: environment, gitOps: gitOps)
             let runs = runs ?? 5
             return answer(try await Interrupt.guarding("the bench") { try await bench.report(runs: runs) })
@@ -62,9 +56,6 @@ struct Bench: AsyncParsableCommand {
             throw DrillError(
                 "profile \(environment.profile.name) has no change to measure",
                 next: "give an entry of `changes` in profile.yml an `example`")
-        }
-        guard environment.manifestProfile != nil else {
-            return try await measureLab(environment.profile.name)
         }
         if !changes { try await measureCases(in: environment) }
         guard let ofChanges else { return }
@@ -97,24 +88,11 @@ struct Bench: AsyncParsableCommand {
         answer(report)
     }
 
-    private func measureLab(_ profile: String) async throws {
-        let runs = runs ?? 20
-        let boots = boots
-        let report = try await Interrupt.guarding("the bench") {
-            let workshop = try Workshop(profile: profile) { _ in }
-            let checkpoint = try await Workshop(profile: profile, say: tell).builder.checkpoint()
-            // Reads the evidence first, so that an unreadable file does not waste the measurements.
-            let phases = try PhaseTable.markdown(workshop.evidence).map {
-                "\n\nTime per phase after the restore, as medians over the latest run of each "
-                    + "case:\n\n\($0)\n"
-            }
-            var bench = BenchRun(workshop: workshop, checkpoint: checkpoint)
-            try await bench.boots(boots)
-            try await bench.restores(runs)
-            try await bench.pairs(max(1, runs / 4))
-            try await bench.load()
-            return bench.report() + (phases ?? "")
-        }
-        answer(report)
+    /// This host's cores, memory and load.
+    static var hardware: String {
+        let cores = ProcessInfo.processInfo.activeProcessorCount
+        let memory = ProcessInfo.processInfo.physicalMemory >> 30
+        let load = try? String(contentsOfFile: "/proc/loadavg", encoding: .utf8).prefix { $0 != " " }
+        return "\(cores) cores, \(memory) GiB, load \(load.map(String.init) ?? "unknown")"
     }
 }

@@ -55,7 +55,7 @@ struct CaseBench {
         let ofStages = Stages.Stage.allCases.compactMap { stages[$0]?.cells($0.rawValue) }
         let heads = ["times", "median", "best", "worst"]
         return [
-            "Profile \(name) on \(fixture.environment.provider.name), \(BenchRun.hardware).",
+            "Profile \(name) on \(fixture.environment.provider.name), \(Bench.hardware).",
             Table.markdown(["what"] + heads, rows), lines.joined(separator: "\n"),
             Table.markdown(
                 ["of a restore"] + heads, ofStages + [waiting.cells("the rest: services start, afterBoot")]),

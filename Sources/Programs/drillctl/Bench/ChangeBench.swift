@@ -14,7 +14,7 @@ struct ChangeBench {
 
     /// Returns nil for a profile without examples.
     init?(_ environment: DrillEnvironment) {
-        let changes = environment.manifestProfile?.manifest.changes ?? []
+        let changes = environment.manifestProfile.manifest.changes
         examples = changes.compactMap { change in change.example.map { (change.name, $0) } }
         self.environment = environment
         if examples.isEmpty { return nil }
@@ -41,7 +41,7 @@ struct ChangeBench {
             try edit.save(isApplied: false)
             rows.append(samples.cells("apply to its verdict: \(example.name)"))
         }
-        return "Changes to profile \(copy.profile.name) on \(copy.provider.name), \(BenchRun.hardware).\n\n"
+        return "Changes to profile \(copy.profile.name) on \(copy.provider.name), \(Bench.hardware).\n\n"
             + Table.markdown(["what", "times", "median", "best", "worst"], rows)
     }
 

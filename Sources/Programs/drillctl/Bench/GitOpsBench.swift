@@ -40,7 +40,7 @@ struct GitOpsBench {
                 restores.cells("restore of the saved lab"),
             ] + saves(runs)
         return [
-            "Profile \(environment.profile.name) on \(environment.provider.name), \(BenchRun.hardware).",
+            "Profile \(environment.profile.name) on \(environment.provider.name), \(Bench.hardware).",
             Table.markdown(["what", "times", "median", "best", "worst"], rows), idle,
         ].joined(separator: "\n\n")
     }
@@ -71,7 +71,7 @@ struct GitOpsBench {
         let copy = try DrillEnvironment(
             checkout: project.checkout, profile: project.checkout.profile(named: environment.profile.name),
             provider: environment.provider, say: tell)
-        let pulled = copy.manifestProfile?.gitOps?.pulledImages(in: copy.cache)
+        let pulled = copy.manifestProfile.gitOps?.pulledImages(in: copy.cache)
         defer { if let pulled { try? FileManager.default.removeItem(atPath: pulled) } }
         let (events, sink) = AsyncThrowingStream<WatchEvent, any Error>.makeStream()
         return try await withThrowingTaskGroup(of: Void.self) { group in

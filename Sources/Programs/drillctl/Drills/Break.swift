@@ -16,8 +16,6 @@ struct Break: AsyncParsableCommand {
               on pi2      switch a machine on; `off pi2` switches it off
               plug pi2    plug its network cable back in
               new pi2     replace it with a blank machine that knows your key
-              disk out    profile lab: fetch the off-site disk; `disk back` returns it
-              tell box    profile lab: give the off-site box your known host keys
               status      show what the lab looks like from outside
               done        you have finished; the clock stops if the lab is healthy
               give up     end the drill as failed; no write is read back
@@ -43,14 +41,9 @@ struct Break: AsyncParsableCommand {
         let environment = try choice.environment()
         let cases = try CaseSelection.cases(
             of: environment.profile, drills: [drill], matching: caseName.map { [$0] } ?? [])
-        let possible = cases.filter { $0.relapse == nil && environment.skipping($0) == nil }
+        let possible = cases.filter { environment.skipping($0) == nil }
         guard let one = caseName == nil ? possible.randomElement() : cases.first else {
             throw DrillError("\(drill) has no case that can be tried by hand on this provider")
-        }
-        if let relapse = one.relapse {
-            throw DrillError(
-                "\(one.name) cannot be tried by hand: it injects the fault again after the step \"\(relapse)\" of the section",
-                next: "choose another case")
         }
         if environment.skipping(one) != nil {
             throw DrillError("\(one.name) needs VMs", next: "add --provider qemu")

@@ -5,6 +5,7 @@ import Evidence
 import Foundation
 import GameDay
 import Machines
+import ManifestLab
 import ProjectSetup
 import Report
 import Runbooks
@@ -119,8 +120,15 @@ struct GameDayCommand: AsyncParsableCommand {
     /// Plans the game day from the map's rows: those of `--profile`, or else all.
     private func plan(of checkout: Checkout) throws -> GameDayPlan {
         if let profile { _ = try checkout.folder(ofProfile: profile) }
-        let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows
-        return GameDayPlan(rows.filter { profile == nil || $0.profile == profile })
+        let map = try RecoveryMap(contentsOf: checkout.recoveryMap)
+        let rows = map.rows.filter { profile == nil || $0.profile == profile }
+        let known = checkout.profileNames
+        if let row = rows.first(where: { !known.contains($0.profile) }) {
+            throw DrillError(
+                "\(map.name):\(row.line): there is no profile \(row.profile)",
+                next: "remove or correct the rows that `drillctl map check` names")
+        }
+        return GameDayPlan(rows)
     }
 
     /// The table of all data for each profile of which a case has run.

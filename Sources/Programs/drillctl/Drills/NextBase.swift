@@ -42,7 +42,7 @@ actor NextBase {
 
     /// Copies the project and builds its checkpoint; this runs in the background process.
     static func build(_ environment: DrillEnvironment) async throws {
-        guard let profile = environment.manifestProfile else { return }
+        let profile = environment.manifestProfile
         let copy = try await ScratchProject(copying: environment.checkout)
         defer { copy.remove() }
         // `leave()` waits for this line.

@@ -102,7 +102,7 @@ struct PlanCheck: ParsableCommand {
         if profile != nil || (protect.isEmpty && zoneId == nil) {
             let checkout = try Checkout()
             let name = profile ?? checkout.chosenProfile()
-            let own = try checkout.project(ofProfile: name).manifestProfile(named: name)?.planRules
+            let own = try checkout.project(ofProfile: name).profile(named: name).planRules
             guard own != nil || profile == nil else {
                 throw DrillError(
                     "profile \(name) has no gate Plan", next: "name another, or leave --profile out")

@@ -1,19 +1,16 @@
 import Environments
 import Foundation
 import Machines
-import Operator
 
 /// Carries out what a person types at `drillctl break`, such as switching a machine on.
 struct SwitchPrompt: Sendable {
-    let system: any SystemUnderTest
+    let system: any RunningLab
 
     /// The commands that a person can type in this lab, as text.
     var wishes: String {
         let machines = system.sandbox.plan.machines.map(\.name).joined(separator: ", ")
-        // Only a lab that is written in Swift has an off-site box.
-        let offsite = system.surveyed != nil ? "" : "`disk out`, `disk back`, `tell box`, "
         return
-            "`on`, `off`, `plug` or `new` with a machine (\(machines)), \(offsite)`status`, `done` or `give up`"
+            "`on`, `off`, `plug` or `new` with a machine (\(machines)), `status`, `done` or `give up`"
     }
 
     /// What a typed line asks for.
@@ -22,8 +19,6 @@ struct SwitchPrompt: Sendable {
         case off(String)
         case plug(String)
         case new(String)
-        case disk(isOut: Bool)
-        case tellBox
         case status
         case done
         case giveUp
@@ -35,8 +30,6 @@ struct SwitchPrompt: Sendable {
             case ("off", 2): self = .off(words[1])
             case ("plug", 2): self = .plug(words[1])
             case ("new", 2): self = .new(words[1])
-            case ("disk", 2) where ["out", "back"].contains(words[1]): self = .disk(isOut: words[1] == "out")
-            case ("tell", 2) where words[1] == "box": self = .tellBox
             case ("status", 1): self = .status
             case ("done", 1): self = .done
             case ("give", 2) where words[1] == "up": self = .giveUp
@@ -86,12 +79,6 @@ struct SwitchPrompt: Sendable {
             case .new(let name):
                 try await system.manualSteps.replace(name)
                 answer("\(name) is now a blank machine; your secret store has its host key")
-            case .disk(let isOut):
-                _ = try await system.perform(isOut ? .fetchDisk : .takeDiskBack)
-                answer("the off-site disk is \(isOut ? "at your laptop: /media/offsite" : "in its box")")
-            case .tellBox:
-                _ = try await system.perform(.tellBox)
-                answer("the off-site box knows the host keys in your secret store")
             case .status:
                 answer(await system.status())
             case .done:

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Environments
 import Foundation
+import ManifestLab
 
 /// Saves the default profile, for commands that name none.
 struct Use: ParsableCommand {

@@ -4,7 +4,7 @@ import Environments
 import Evidence
 import Foundation
 import Machines
-import ProfileLab
+import Provisioning
 
 /// Searches evidence for secrets.
 struct Secrets: ParsableCommand {
@@ -34,7 +34,7 @@ struct Secrets: ParsableCommand {
             in: paths.isEmpty
                 ? [Verdicts.store.runFolder()] : paths.map { URL(filePath: $0).resolvingSymlinksInPath() },
             for: checkpoints
-        ) { try SafeKeeping(folder: $0).secrets() }
+        ) { try SecretStore(folder: $0).secrets() }
         answer(search.text)
         if !search.findings.isEmpty { throw ExitStatus.no }
     }

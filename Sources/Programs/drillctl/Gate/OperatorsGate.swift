@@ -6,7 +6,7 @@ import Foundation
 import Gate
 import GatePlanning
 import Machines
-import ProfileLab
+import Provisioning
 
 /// The command `drillctl gate`, which decides as CI does, and can also run missing drills and sign approvals.
 struct OperatorsGate: AsyncParsableCommand {
@@ -110,7 +110,7 @@ struct OperatorsGate: AsyncParsableCommand {
 
     /// Throws if a file contains a secret, because a commit cannot be removed from a protected branch.
     private static func refuseSecrets(in files: [URL]) throws {
-        let scan = try SecretSearch.scan(knowing: .standard()) { try SafeKeeping(folder: $0).secrets() }
+        let scan = try SecretSearch.scan(knowing: .standard()) { try SecretStore(folder: $0).secrets() }
         let secrets = try files.flatMap { file in
             let (_, findings) = try scan.findings(at: file)
             return findings

@@ -4,7 +4,6 @@ import Evidence
 import Foundation
 import HostDoctor
 import Machines
-import ProfileLab
 
 /// Reports what this host lacks.
 struct Doctor: AsyncParsableCommand {
@@ -12,7 +11,7 @@ struct Doctor: AsyncParsableCommand {
         abstract: "Check this host, and print the command that fixes what is missing.",
         discussion: """
             Checks that the required programs are installed, tests that a namespace can be created, and \
-            measures memory, cores and disk. For a profile with a manifest it also boots one small container \
+            measures memory, cores and disk. It also boots one small container \
             machine, or tries the first steps of that if no image is built yet. It changes nothing.
 
             With --report it also writes doctor-report.txt, which shows how far set-up, the last build and \
@@ -29,18 +28,15 @@ struct Doctor: AsyncParsableCommand {
     @OptionGroup var choice: ProfileChoice
 
     func run() async throws {
-        // Outside a checkout there is no profile to ask, and the host is checked for lab.
+        // Outside a checkout there is no profile to ask, so only what every lab needs is checked.
         let environment = (try? Checkout()) == nil && choice.profile == nil ? nil : try choice.environment()
         let cache = try Cache.standard()
         let runs = try RunFolders.open()
         let found = try await Interrupt.guarding("the namespace that was tried") {
-            guard let environment else { return await HostReport.look(cache: cache, runs: runs) }
+            guard let environment else { return await HostReport.checkForAnyLab(cache: cache, runs: runs) }
             return await HostReport.check(for: environment)
         }
         print(json ? try Self.json(found) : Self.text(found))
-        if !found.isGood, !json, choice.profile == nil, environment?.checkout.lacksChoiceOfProfile == true {
-            print("No profile is chosen, so this is for `lab`. You can instead \(Checkout.offerOfCluster).")
-        }
         if report {
             let lab =
                 environment.map { "profile \($0.profile.name) on \($0.provider.name)" } ?? "no project here"
@@ -64,7 +60,7 @@ struct Doctor: AsyncParsableCommand {
     /// The commands that fix the host; an installed program has no Makefile, so it suggests `drillctl setup` instead.
     private static func remedies(of report: HostReport) -> [String] {
         guard Installation.share != nil else { return report.remedies }
-        let own = report.remedies.filter { $0 != "make setup" && !$0.hasPrefix("Scripts/setup") }
+        let own = report.remedies.filter { !$0.hasPrefix(HostReport.setup) && !$0.hasPrefix("Scripts/setup") }
         return (own == report.remedies ? [] : ["drillctl setup"]) + own
     }
 

@@ -2,7 +2,7 @@ import Environments
 import Evidence
 import Foundation
 import Machines
-import ProfileLab
+import Provisioning
 
 /// A report of how far each stage got on this host, for somebody who debugs a failure without access to the host.
 struct DoctorReport {
@@ -48,7 +48,7 @@ struct DoctorReport {
             ),
         ]
         let redactor = try entries.filter { $0.kind == "checkpoint" && [.ready, .inUse].contains($0.state) }
-            .reduce(Redactor.none) { try $0.adding(SafeKeeping(folder: "\($1.path)/safe").secrets()) }
+            .reduce(Redactor.none) { try $0.adding(SecretStore(folder: "\($1.path)/safe").secrets()) }
         let text = redactor.redact(parts.map { "## \($0)\n\($1)\n" }.joined(separator: "\n"))
             .replacing(/:\/\/[^\/\s]+@/, with: "://")
         let suspect = Set(SecretScan(knowing: redactor).findings(in: text, of: "").map(\.line))

@@ -19,7 +19,7 @@ struct Keeping {
 
     /// Whether the machines of a failed bring-up are kept; nobody is there to look at them in CI.
     static func isWanted(for environment: DrillEnvironment) -> Bool {
-        environment.manifestProfile != nil && !environment.settings.isCI
+        !environment.settings.isCI
     }
 
     /// Lets `drillctl ssh` and `shell` enter the machines, and makes `drillctl list` show them as held.

@@ -17,7 +17,7 @@ struct Restore: AsyncParsableCommand {
             edited since. The command lists the edits that the lab then lacks.
 
             Example:
-              $ drillctl ssh pi1 sudo rm -rf /var/lib/openbao
+              $ drillctl ssh pi1 sudo rm -rf /var/lib/etcd
               $ drillctl restore
             """)
 

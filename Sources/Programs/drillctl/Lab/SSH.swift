@@ -17,7 +17,7 @@ struct SSH: ParsableCommand {
 
             Examples:
               $ drillctl ssh pi1
-              $ drillctl ssh pi2 sudo systemctl status openbao
+              $ drillctl ssh pi2 sudo systemctl status docker
               $ drillctl ssh pi3 -- df -h
             """)
 

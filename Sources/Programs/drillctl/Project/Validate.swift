@@ -87,28 +87,20 @@ struct Validate: AsyncParsableCommand {
                 problems.append("\(error)")
             }
         }
-        var loaded: (any Profile)?
-        var described: ManifestProfile?
-        try await attempt {
-            described = try checkout.manifestProfile(named: name, as: Settings(variables: [:]))
-            loaded = try described ?? checkout.profile(named: name, environment: [:])
-        }
+        var loaded: ManifestProfile?
+        try await attempt { loaded = try checkout.profile(named: name, as: Settings(variables: [:])) }
         guard let profile = loaded else { return (problems, gaps, 0) }
         try await attempt { try profile.checkParityManifest() }
         var found = [String]()
         var unread = 0
         try await attempt {
-            guard let described else {
-                return try Inventory.check(
-                    path: "\(profile.folder)/inventory/sandbox", prod: profile.production())
-            }
-            found += described.manifest.unfinished.map(\.description)
+            found += profile.manifest.unfinished.map(\.description)
             if !found.isEmpty {
                 gaps.append("after `drillctl up`, `drillctl init` fills in probes, stores and drills")
             }
-            let plays = try await PlayCheck(of: described, cache: .standard())
+            let plays = try await PlayCheck(of: profile, cache: .standard())
             found += plays.problems
-            gaps += plays.unread + plays.notes + described.manifest.notesOnConfirms
+            gaps += plays.unread + plays.notes + profile.manifest.notesOnConfirms
             unread = plays.unread.count
         }
         try await attempt {

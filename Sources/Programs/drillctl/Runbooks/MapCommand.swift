@@ -14,10 +14,9 @@ struct MapCommand: ParsableCommand {
     static func check(map path: String? = nil, of project: Checkout? = nil) throws -> MapCheck {
         let checkout = try project ?? Checkout()
         // CLUSTER_RECOVERY stands in for the runbook of the profile that is being drilled, not for all of them.
-        let variables = Settings.current.variables
         let chosen = checkout.chosenProfile()
         let profiles = try checkout.profileNames.map {
-            try checkout.profile(named: $0, environment: $0 == chosen ? variables : [:])
+            try checkout.profile(named: $0, as: $0 == chosen ? .current : Settings(variables: [:]))
         }
         return MapCheck(
             map: try RecoveryMap(contentsOf: path ?? checkout.recoveryMap),
@@ -89,9 +88,9 @@ struct MapCommand: ParsableCommand {
         private func warnings(about map: RecoveryMap) throws -> [String] {
             let checkout = try Checkout()
             return try checkout.profileNames.flatMap { name -> [String] in
-                let profile = try checkout.manifestProfile(named: name, as: Settings(variables: [:]))
+                let profile = try checkout.profile(named: name, as: Settings(variables: [:]))
                 return map.rows(profile: name).compactMap { row in
-                    profile?.backupWarning(for: row).map {
+                    profile.backupWarning(for: row).map {
                         "\(map.name):\(row.line): warning: \(row.drill): \($0)"
                     }
                 }

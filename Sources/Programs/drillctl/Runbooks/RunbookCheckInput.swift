@@ -4,7 +4,6 @@ import Foundation
 import Machines
 import ManifestLab
 import Operator
-import ProfileLab
 import Runbooks
 import StrictYAML
 
@@ -30,7 +29,7 @@ struct RunbookCheckInput {
         let isProfile = try document?.entries().contains { $0.key != "runbook" } == true
         let name =
             named ?? (isProfile ? folder.map { URL(filePath: $0).lastPathComponent } : nil)
-            ?? found?.chosenProfile() ?? ProfileFolder.chosen
+            ?? found?.chosenProfile() ?? Settings.current.profile ?? Checkout.defaultProfile
         let checkout = found?.project(ofProfile: name)
 
         var described: ManifestProfile?
@@ -38,17 +37,13 @@ struct RunbookCheckInput {
             described = try ManifestProfile(
                 name: name, manifest: ProfileManifest(document, folder: folder), collections: "")
         } else {
-            described = try checkout?.manifestProfile(named: name, as: Settings(variables: [:]))
-        }
-        let builtIn = try checkout.flatMap {
-            described == nil ? try ProfileFolder(name: name, checkout: $0.path) : nil
+            described = try checkout?.profile(named: name, as: Settings(variables: [:]))
         }
 
         let isSettings = path.map { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") } == true
         let beside = try (isSettings ? path : isProfile ? nil : file).map(Self.settings)
         guard
             let markdown = (isSettings ? nil : path) ?? beside?.path ?? described?.runbookPath
-                ?? builtIn?.runbookPath
         else {
             throw DrillError(
                 "there is no runbook to check here",
@@ -69,7 +64,7 @@ struct RunbookCheckInput {
         rows = try (map ?? near ?? checkout?.recoveryMap).map {
             try RecoveryMap(contentsOf: $0).rows(profile: name)
         }
-        profile = try Self.checked(described, or: builtIn, isLab: name == Checkout.defaultProfile)
+        profile = try Self.checked(described)
     }
 
     private static func settings(in file: String) throws -> (path: String, settings: RunbookSettings) {
@@ -77,15 +72,9 @@ struct RunbookCheckInput {
         return ("\(URL(filePath: file).deletingLastPathComponent().relativePath)/\(settings.path)", settings)
     }
 
-    private static func checked(
-        _ described: ManifestProfile?, or builtIn: ProfileFolder?, isLab: Bool
-    ) throws -> CheckedProfile {
-        let profile =
-            described?.checked(cache: try? Cache.standard())
-            ?? (builtIn != nil || isLab ? .lab : CheckedProfile())
-        let table = try described?.manualSteps() ?? builtIn?.human() ?? .empty
-        let production =
-            try described?.production() ?? builtIn.map { try ProdAddresses(profile: $0.path) } ?? .lab
-        return profile.with(manualSteps: table, production: production)
+    private static func checked(_ described: ManifestProfile?) throws -> CheckedProfile {
+        try (described?.checked(cache: try? Cache.standard()) ?? CheckedProfile())
+            .with(
+                manualSteps: described?.manualSteps() ?? .empty, production: described?.production() ?? .lab)
     }
 }

@@ -1,11 +1,12 @@
 import ArgumentParser
 import Environments
+import ManifestLab
 
 /// The options `--profile` and `--provider`, for every command that needs a profile's lab.
 struct ProfileChoice: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The profile: a folder in drills/ or Fixtures/. By default DRILL_PROFILE, else the one set by `drillctl use`, else the first in drills/, else lab.",
+            "The profile: a folder in drills/ or Fixtures/. By default DRILL_PROFILE, else the one set by `drillctl use`, else the first in drills/, else cluster.",
             valueName: "name"))
     var profile: String?
 
@@ -28,7 +29,7 @@ struct ProfileChoice: ParsableArguments {
     /// The chosen profile alone, for commands that start no machine.
     func load() throws -> any Profile {
         let (project, name) = try Checkout.chosen(by: settings)
-        return try project.profile(named: name, environment: settings.variables)
+        return try project.profile(named: name, as: settings)
     }
 }
 

@@ -1,26 +1,4 @@
-import Foundation
-
-/// The one place where the operator adds networks to prod's: the file `plays/prod-networks.txt` of a profile.
-///
-/// One IPv4 or IPv6 network or address a line, such as `203.0.113.0/24`; `#` begins a comment.
 extension ProdAddresses {
-    /// The file's name in the profile's folder.
-    static let fileName = "plays/prod-networks.txt"
-
-    /// The lab's nodes and every network that the file in the profile's folder names; without the file, only the nodes.
-    ///
-    /// - Throws: `BoundaryError.badNetwork` with file and line, or the error of reading it.
-    package init(profile folder: String) throws {
-        let path = folder + "/" + Self.fileName
-        guard FileManager.default.fileExists(atPath: path) else {
-            self = .lab
-            return
-        }
-        // A comment may be in any encoding.
-        let text = String(decoding: try Data(contentsOf: URL(filePath: path)), as: UTF8.self)
-        self = try Self.lab.adding(text, of: path)
-    }
-
     /// The lab's nodes and these networks or addresses, such as `203.0.113.0/24`.
     ///
     /// - Throws: ``InvalidNetwork`` for the first one that is no network, or one that prod cannot have.
@@ -37,27 +15,6 @@ extension ProdAddresses {
             }
         }
         self.init(networks: networks)
-    }
-
-    /// These addresses, and the networks that a text in the file's format names.
-    ///
-    /// - Parameter path: The file that it is from, for the error.
-    /// - Throws: `BoundaryError.badNetwork` for the first line that is no network, or one that prod cannot have.
-    func adding(_ text: String, of path: String = fileName) throws -> ProdAddresses {
-        var networks = networks
-        for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-            .enumerated()
-        {
-            let entry = line.prefix { $0 != "#" }.trimmingCharacters(in: .whitespaces)
-            guard !entry.isEmpty else { continue }
-            do throws(NetworkProblem) {
-                networks.append(try Self.network(entry))
-            } catch {
-                throw BoundaryError.badNetwork(
-                    path: path, line: index + 1, text: entry, why: error.description)
-            }
-        }
-        return ProdAddresses(networks: networks)
     }
 
     private static func network(_ entry: String) throws(NetworkProblem) -> IPNetwork {

@@ -7,8 +7,8 @@ struct SlotQueue: Sendable {
     struct Entry: Codable, Sendable {
         var number: Int
         var demand: Demand
-        /// The process that made the request; nil in a file of an older version, which did not record it.
-        var process: Int32?
+        /// The process that made the request.
+        var process: Int32
         var admitted = false
         /// When it was admitted.
         var since: Date?

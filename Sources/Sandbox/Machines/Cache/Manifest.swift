@@ -21,8 +21,7 @@ struct Manifest: Codable, Sendable {
     /// How long it took to build.
     var seconds: Double
     var files: [File]
-    /// Nil in the manifest of an older version.
-    var trees: [OwnedTree]?
+    var trees: [OwnedTree] = []
 
     /// Describes all files in a folder, and flushes them to the disk.
     ///
@@ -58,7 +57,7 @@ struct Manifest: Codable, Sendable {
             return "its manifest cannot be read"
         }
         guard manifest.key.hasPrefix(key) else { return "it was made for another key, \(manifest.key)" }
-        for tree in manifest.trees ?? [] {
+        for tree in manifest.trees {
             if let damage = try await tree.damage(in: folder, deep: deep) { return damage }
         }
         return try await Disk.onOwnThread { () -> String? in

@@ -9,8 +9,8 @@ package struct CheckpointBuilder: Sendable {
     /// What makes the machines.
     package let provider: any Provider
     package let profile: any LabProfile
-    /// What blank machines have; nil if the profile builds its own image, by `image/build.sh` in its folder.
-    package let image: DebianImage?
+    /// What blank machines have.
+    package let image: DebianImage
     package let cache: Cache
     let runs: RunFolders
     package let progress: BringUp
@@ -22,10 +22,8 @@ package struct CheckpointBuilder: Sendable {
     package var project: String?
 
     /// Makes a builder for a profile; nothing is built until ``checkpoint()`` is called.
-    ///
-    /// Without an `image`, the profile builds its own, by `image/build.sh` in its folder; only QEMU boots such a one.
     package init(
-        profile: any LabProfile, provider: any Provider, image: DebianImage?, cache: Cache, runs: RunFolders,
+        profile: any LabProfile, provider: any Provider, image: DebianImage, cache: Cache, runs: RunFolders,
         tools: String, programs: [String: String] = [:], progress: BringUp
     ) {
         self.profile = profile

@@ -10,11 +10,6 @@ package struct ImageRecipe {
     let name: String
     let command: [String]
 
-    package init(name: String, command: [String]) {
-        self.name = name
-        self.command = command
-    }
-
     /// A recipe that runs as root over subordinate ids; its processes and mounts end when this process does.
     package init(name: String, command: [String], over ids: SubordinateIDs) {
         let lifeline = """
@@ -25,7 +20,8 @@ package struct ImageRecipe {
             wait $!
             """
         let contained = ["unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "--"]
-        self.init(name: name, command: ids.asRoot + contained + ["bash", "-c", lifeline, "recipe"] + command)
+        self.name = name
+        self.command = ids.asRoot + contained + ["bash", "-c", lifeline, "recipe"] + command
     }
 
     /// The environment of every command, with this host's proxies, if any, so that the script reaches Debian's mirror.
@@ -34,14 +30,6 @@ package struct ImageRecipe {
         let made = ProcessInfo.processInfo.environment.filter { proxies.contains($0.key) }
             .merging(["HOME": NSHomeDirectory(), "LIFELINE": "1"]) { $1 }
         return CleanEnvironment.exactly(CleanEnvironment.values(made), .whole)
-    }
-
-    /// The command prefix that makes an ordinary user root in a user namespace; empty for root.
-    ///
-    /// A machine's disk has files of many owners, which only root can handle. The user's own ID is mapped too, because
-    /// the image is built in a folder that nobody else may enter.
-    package static var asRoot: [String] {
-        geteuid() == 0 ? [] : ["unshare", "--map-root-user", "--map-auto", "--mount", "--"]
     }
 
     package func run(progress: BringUp) async throws {

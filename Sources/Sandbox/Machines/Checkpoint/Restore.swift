@@ -139,7 +139,6 @@ extension CheckpointBuilder {
             OpenSandboxes.noteOpen(id) { await claim.end(opened.namespace) }
             // If all sandboxes are being ended by now, this throws, and the `catch` below ends the new one too.
             try OpenSandboxes.checkMayBegin()
-            try await Stages.measure(.forwards) { try await opened.offerForwards() }
             try await request.runtime.prepare(opened, from: request.source)
             let service = try await (profile as? any StagedProfile)?.serve(at: opened)
             let machines = try await withThrowingTaskGroup(of: (any Machine).self) { group in

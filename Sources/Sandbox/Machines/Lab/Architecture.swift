@@ -1,6 +1,4 @@
-import Foundation
-
-/// The processor of the guests: the host's own, or another one under emulation.
+/// A kind of processor; machines always have the host's.
 package enum Architecture: String, Sendable {
     /// x86-64, named as Debian names it.
     case amd64
@@ -18,15 +16,4 @@ package enum Architecture: String, Sendable {
 
     /// What `uname -m` prints on it.
     package var kernelName: String { self == .arm64 ? "aarch64" : "x86_64" }
-
-    /// The one that DRILL_ARCH names, or else the host's.
-    package static func chosen(environment: [String: String] = ProcessInfo.processInfo.environment) throws
-        -> Architecture
-    {
-        let named = environment["DRILL_ARCH"] ?? ""
-        guard let chosen = named.isEmpty ? host : Architecture(rawValue: named) else {
-            throw MachineError("DRILL_ARCH is neither amd64 nor arm64", lastSeen: named)
-        }
-        return chosen
-    }
 }

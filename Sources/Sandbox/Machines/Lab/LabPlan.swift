@@ -1,17 +1,13 @@
-/// What the machines of a lab are made of: names, addresses, memory, disks and the ports a harness may ask for.
+/// What the machines of a lab are made of: names, addresses, memory and disks.
 ///
 /// A plan is data only. What runs on the machines is a profile's business (see ``LabProfile``).
 package struct LabPlan: Sendable {
     /// The profile's name, which is also its folder's name under `Fixtures/`.
     package var profile: String
-    /// The profile's folder on this host: runbook, plays, inventory, parity manifest, image recipe.
+    /// The profile's folder on this host: runbook, plays, inventory and parity manifest.
     package var folder: String
     /// The cache entry that ``folder`` is in, if it is a copy.
     package var folderEntry: CacheEntry?
-    /// The host's folder with Ansible collections, mounted at `/collections` for plays that run in the sandbox's own root.
-    package var collections: String?
-    /// The processor that the guests are built for.
-    package var architecture: Architecture
     /// The machines.
     package var machines: [MachineSpec]
     /// The virtual size of each machine's disk in mebibytes.
@@ -20,28 +16,21 @@ package struct LabPlan: Sendable {
     package var names: [String: String] = [:]
     /// Names such as `*.apps.lab`, with their addresses; only the resolver knows them.
     package var wildcards: [String: String] = [:]
-    /// Production's networks, such as `203.0.113.0/24`; if nil, those of `plays/prod-networks.txt` in the folder.
-    package var production: [String]?
-    /// The folder with the tools for the machines' image, if they are for another processor than the operator's.
-    package var guestTools: String?
+    /// Production's networks, such as `203.0.113.0/24`.
+    package var production: [String] = []
     /// Whether the plays need machines with a kernel of their own, and so cannot run on containers first.
     package var playsNeedVMs = false
     /// A folder that all machines share, and that does not depend on any one of them; only containers can have one.
     package var sharedFolder: String?
-    /// The ports of machines that the harness reaches through a Unix socket.
-    package var forwards: [Forward]
 
     /// Makes a plan; see the properties.
     package init(
-        profile: String, folder: String, architecture: Architecture, machines: [MachineSpec], diskMB: Int,
-        forwards: [Forward]
+        profile: String, folder: String, machines: [MachineSpec], diskMB: Int
     ) {
         self.profile = profile
         self.folder = folder
-        self.architecture = architecture
         self.machines = machines
         self.diskMB = diskMB
-        self.forwards = forwards
     }
 
     /// The first three parts of every address on a sandbox's segment.
@@ -73,11 +62,11 @@ package struct LabPlan: Sendable {
 }
 
 /// One machine of a plan.
-package struct MachineSpec: Sendable, Hashable {
+public struct MachineSpec: Sendable, Hashable {
     /// The machine's name, as prod knows it: pi1, pi2, pi3.
-    package let name: String
+    public let name: String
     /// Its IPv4 address on the sandbox's segment.
-    package let address: String
+    public let address: String
     /// Its Ethernet address.
     package let hardwareAddress: String
     /// Its memory in mebibytes.
@@ -92,21 +81,4 @@ package struct MachineSpec: Sendable, Hashable {
         self.hardwareAddress = hardwareAddress
         self.memoryMB = memoryMB
     }
-}
-
-/// A TCP port of a machine or of a floating address, which the harness reaches through a Unix socket.
-package struct Forward: Sendable, Hashable {
-    /// The name of the machine or of the floating address.
-    package let machine: String
-    /// The port there.
-    package let port: Int
-
-    /// Makes a forward; see the properties.
-    package init(machine: String, port: Int) {
-        self.machine = machine
-        self.port = port
-    }
-
-    /// The socket's path under the sandbox's folder.
-    var socket: String { "forward/\(machine)-\(port).sock" }
 }

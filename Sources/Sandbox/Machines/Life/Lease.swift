@@ -13,10 +13,10 @@ package struct LeaseRecord: Sendable, Codable {
     package let purpose: String
     /// The profile that it was made from.
     package let profile: String
-    /// The names of its machines; nil in the lease of an older version.
-    package internal(set) var machines: [String]?
-    /// The folder of the project that it belongs to; nil if it has none, and in the lease of an older version.
-    package internal(set) var project: String?
+    /// The names of its machines.
+    package let machines: [String]
+    /// The folder of the project that it belongs to; nil if it has none.
+    package let project: String?
 }
 
 /// The ownership of one sandbox: its folder, and a lock that the kernel releases when this process dies.

@@ -23,7 +23,7 @@ package struct ControlError: Error, CustomStringConvertible {
     package let kind: Kind
     /// The other side of the connection, such as `QMP of pi1`.
     package let peer: String
-    /// What was tried: `stop` or `guest-exec systemctl is-active openbao`.
+    /// What was tried: `stop` or `guest-exec systemctl is-active kubelet`.
     package let operation: String
     /// How long it was tried.
     package let elapsed: Duration

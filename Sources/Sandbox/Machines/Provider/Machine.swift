@@ -5,7 +5,7 @@ import Foundation
 ///
 /// This is all that a fault or a service may ask of a machine, whichever provider made it. What needs a
 /// ``Capability`` that its provider lacks throws a ``MachineError``.
-package protocol Machine: Sendable {
+public protocol Machine: Sendable {
     /// The machine's name and addresses.
     var spec: MachineSpec { get }
 
@@ -15,13 +15,13 @@ package protocol Machine: Sendable {
     /// Whether something on the host killed it, rather than a fault or somebody who switched it off.
     var wasKilled: Bool { get async }
 
-    /// Freezes the machine, until ``goOn()`` or until its power is cut.
+    /// Freezes the machine, until ``resume()`` or until its power is cut.
     ///
     /// - Returns: How many unflushed blocks its disk may keep in a power cut.
-    func holdStill() async throws -> Int
+    @discardableResult func pause() async throws -> Int
 
-    /// Lets the machine run on after ``holdStill()``.
-    func goOn() async
+    /// Lets the machine run on after ``pause()``.
+    func resume() async
 
     /// Cuts the power: the machine and the contents of its disk's cache are gone at once.
     ///
@@ -53,8 +53,8 @@ package protocol Machine: Sendable {
     /// Hangs the machine: nothing in it runs any more, its light stays on, and only cutting its power helps.
     func hang() async throws
 
-    /// What its screen has shown since it was switched on.
-    var screen: String { get async }
+    /// What its console has shown since it was switched on; empty on a container.
+    var console: String { get async }
 
     /// Whether the machine is on but hangs, which a person sees from its unchanging screen.
     var isHanging: Bool { get async throws }
@@ -80,7 +80,7 @@ package protocol Machine: Sendable {
     func plugIn() async throws
 
     /// Destroys the machine for good: cuts its power and deletes its disk.
-    func wreck() async throws
+    func destroy() async throws
 
     /// Puts a new machine in its place, with a new disk, and boots it until its agent answers.
     ///
@@ -114,7 +114,7 @@ extension Machine {
     }
 
     /// Shuts the machine down cleanly and boots it again, each within the deadline.
-    package func restart(deadline: Duration) async throws {
+    public func restart(deadline: Duration) async throws {
         try await shutDown(deadline: deadline)
         try await powerOn(deadline: deadline)
     }
@@ -137,26 +137,14 @@ extension Machine {
         }
     }
 
-    /// Freezes the machine, until ``resume()`` or until its power is cut.
-    package func pause() async throws { _ = try await holdStill() }
-
-    /// Lets the machine run on after ``pause()``.
-    package func resume() async { await goOn() }
-
-    /// Cuts the machine's power and deletes its disk.
-    package func destroy() async throws { try await wreck() }
-
-    /// What its console has shown since it was switched on; empty without ``Capability/console``.
-    package var console: String { get async { await screen } }
-
     /// Cuts the power; all writes that were not flushed are lost.
-    package func cutPower() async throws { try await cutPower(keepingSome: nil) }
+    public func cutPower() async throws { try await cutPower(keepingSome: nil) }
 
     /// The machine's name.
-    package var name: String { spec.name }
+    public var name: String { spec.name }
 
     /// Runs a command without input under a deadline of twenty seconds.
-    package func run(_ command: String...) async throws -> GuestCommandResult {
+    public func run(_ command: String...) async throws -> GuestCommandResult {
         try await run(command, input: nil, deadline: .seconds(20))
     }
 }

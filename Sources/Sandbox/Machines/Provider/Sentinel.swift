@@ -3,7 +3,7 @@
 /// A program has flushed the first mark; the second is only in the disk's volatile cache. After a power cut the first
 /// must be on the disk, as POSIX `fsync` promises, and the second must not (SNIA, "Solid State Storage Performance
 /// Test", calls such a cache volatile).
-package enum Sentinel {
+public enum Sentinel {
     /// The byte that fills the flushed mark, and the one that fills the unflushed mark.
     package static let flushedByte: UInt8 = 0xA1
     package static let unflushedByte: UInt8 = 0xB2
@@ -11,7 +11,7 @@ package enum Sentinel {
     package static let length = 4096
 
     /// What was found of the two marks on the disk of a machine that is off.
-    package struct Reading: Sendable, CustomStringConvertible {
+    public struct Reading: Sendable, CustomStringConvertible {
         /// Whether the flushed mark is there.
         package let keptFlushed: Bool
         /// Whether the unflushed mark is gone.
@@ -26,10 +26,10 @@ package enum Sentinel {
         }
 
         /// Whether it was a power cut, on a disk that does not lie about flushes.
-        package var isOfAPowerCut: Bool { keptFlushed && lostUnflushed }
+        public var isOfAPowerCut: Bool { keptFlushed && lostUnflushed }
 
         /// The reading in words.
-        package var description: String {
+        public var description: String {
             "flushed write \(keptFlushed ? "kept" : "lost"), unflushed write \(lostUnflushed ? "lost" : "kept")"
                 + (scattered.map { ", \($0.kept) of \($0.of) other unflushed blocks kept" } ?? "")
         }

@@ -3,9 +3,9 @@ import Foundation
 import Synchronization
 
 /// An isolated lab: its namespace, its machines, their secret store, and its lease and slot on the host.
-package final class Sandbox: Sendable {
+public final class Sandbox: Sendable {
     /// A short name, unique on this host.
-    package let id: String
+    public let id: String
     /// The sandbox's folder on the host; only parts of it are visible inside.
     package let folder: String
     /// The part of the folder that processes inside can write to, as `/sandbox`; use it through ``SharedPath`` alone.
@@ -15,7 +15,7 @@ package final class Sandbox: Sendable {
     /// The namespace in which everything of the sandbox runs.
     package let namespace: Namespace
     /// Its machines by name.
-    package let machines: [String: any Machine]
+    public let machines: [String: any Machine]
     /// The provider that made the machines.
     package let provider: any Provider
     package let site: Site
@@ -63,18 +63,13 @@ package final class Sandbox: Sendable {
     /// A machine by its name.
     ///
     /// - Throws: ``MachineError`` when the plan has no such machine.
-    package func machine(_ name: String) throws -> any Machine {
+    public func machine(_ name: String) throws -> any Machine {
         guard let machine = machines[name] else {
             throw MachineError(
                 "no machine is called \(name)",
                 lastSeen: "machines: \(machines.keys.sorted().joined(separator: ", "))")
         }
         return machine
-    }
-
-    /// The host's path of the Unix socket that leads to a machine's port.
-    package func socket(of machine: String, port: Int) -> String {
-        "\(shared)/" + Forward(machine: machine, port: port).socket
     }
 
     /// Runs `body` on the sandbox and ends it afterwards, whatever the outcome.

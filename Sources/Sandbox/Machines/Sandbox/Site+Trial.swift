@@ -8,9 +8,8 @@ extension Site {
         let spec = MachineSpec(
             name: "trial", address: "\(LabPlan.subnet).1", hardwareAddress: "52:54:00:4d:00:01", memoryMB: 128
         )
-        var plan = LabPlan(
-            profile: spec.name, folder: "", architecture: .host, machines: [spec], diskMB: 64, forwards: [])
-        plan.production = []
+        let plan = LabPlan(
+            profile: spec.name, folder: "", machines: [spec], diskMB: 64)
         return try await with(plan, of: runtime, for: "drillctl doctor", in: runs) {
             try await body($0, spec)
         }
@@ -21,7 +20,7 @@ extension Site {
         for purpose: String, production: [String], _ body: (Site) async throws -> Value
     ) async throws -> Value {
         var plan = LabPlan(
-            profile: "images", folder: "", architecture: .host, machines: [], diskMB: 0, forwards: [])
+            profile: "images", folder: "", machines: [], diskMB: 0)
         plan.production = production
         return try await with(plan, of: EmptyRuntime(ids: .current()), for: purpose, in: .open(), body)
     }

@@ -32,7 +32,7 @@ package struct Site: Sendable {
         let plan = request.plan
         let folder = claim.lease.folder
         let shared = RunFolders.shared(in: folder)
-        for part in ["\(folder)/logs", "\(shared)/forward"] + plan.machines.map({ "\(shared)/\($0.name)" }) {
+        for part in ["\(folder)/logs"] + plan.machines.map({ "\(shared)/\($0.name)" }) {
             try HostFiles.makePrivateFolder(part)
         }
         if let stage = request.source.stages.last {
@@ -47,9 +47,6 @@ package struct Site: Sendable {
             Mount(source: plan.folder, target: "/profile", writable: false),
             Mount(source: request.tools, target: "/tools", writable: false),
         ]
-        if let collections = plan.collections {
-            mounts.append(Mount(source: collections, target: "/collections", writable: false))
-        }
         for (target, source) in request.programs {
             mounts.append(Mount(source: source, target: target, writable: false))
         }
@@ -59,8 +56,7 @@ package struct Site: Sendable {
         var layout = NamespaceLayout(
             id: claim.lease.id, mounts: mounts, hosts: plan.hosts, startup: startup,
             statusFolder: folder,
-            prod: try plan.production.map { try ProdAddresses(networks: $0) }
-                ?? ProdAddresses(profile: plan.folder))
+            prod: try ProdAddresses(networks: plan.production))
         layout.asksResolver = true
         try request.runtime.prepare(&layout, for: plan, from: request.source)
         let namespace = try await Stages.measure(.namespace) { try await Namespace.open(layout) }
@@ -85,22 +81,6 @@ package struct Site: Sendable {
         ip address add \(LabPlan.operatorAddress)/24 dev br0
         ip link set dev br0 up
         """
-    }
-
-    /// Offers a forward for each port of the plan.
-    func offerForwards() async throws {
-        var forwards: [(process: NamespaceProcess, socket: String)] = []
-        for forward in plan.forwards {
-            guard let address = plan.hosts[forward.machine] else { continue }
-            let name = "\(forward.machine)-\(forward.port)"
-            let process = try await namespace.start(
-                [
-                    "socat", "UNIX-LISTEN:/sandbox/\(forward.socket),fork,mode=600",
-                    "TCP:\(address):\(forward.port),connect-timeout=5,nodelay",
-                ], log: log("forward-\(name)"))
-            forwards.append((process, "\(shared)/\(forward.socket)"))
-        }
-        for forward in forwards { try await forward.process.waitUntilServing(forward.socket) }
     }
 }
 

@@ -10,8 +10,6 @@ package final class Stages: Sendable {
         case claim
         /// The namespace with its bridge and taps.
         case namespace
-        /// The sockets that lead to the machines' ports.
-        case forwards
         /// Each machine's disk server.
         case disk
         /// From QEMU's start to its first answer.

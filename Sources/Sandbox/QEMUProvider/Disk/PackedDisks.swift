@@ -4,10 +4,10 @@ import EmbeddedPython
 import Foundation
 import Machines
 
-/// The disks of a profile with a ``DebianImage``: its plays run on containers, whose files are then packed.
+/// The disks of virtual machines. The plays run on containers, whose files are then packed.
 ///
 /// So no play runs under emulation, and both providers drill the same files. Plays that need a kernel run on the VMs.
-struct PackedDisks: DiskSource {
+struct PackedDisks {
     let builder: CheckpointBuilder
     /// Under emulation, a Kubernetes lab takes six minutes on an idle host.
     let healthyWithin = Duration.seconds(15 * 60)
@@ -17,6 +17,7 @@ struct PackedDisks: DiskSource {
     static let zerosScript = Python.Machines.zeros
     private static let bootFiles = ["vmlinuz", "initrd"]
 
+    /// The cache entry with `disk.raw`, `vmlinuz` and `initrd`, and the entries that it was made of.
     func blank() async throws -> (CacheEntry, parts: [CacheEntry]) {
         let image = try await ContainerImage(for: builder)
         let kernel = try await kernel(for: image.system)
@@ -33,10 +34,9 @@ struct PackedDisks: DiskSource {
         return (entry, parts)
     }
 
+    /// The cache entry with `safe/` and each machine's disk, and the digests of `image` and `plays`.
     func provisioned(with runtime: QEMURuntime) async throws -> (CacheEntry, digests: [String: String]) {
-        if builder.plan.playsNeedVMs {
-            return try await RecipeDisks(builder: builder).provisioned(with: runtime)
-        }
+        if builder.plan.playsNeedVMs { return try await provisionedOnVMs(with: runtime) }
         let frozen = try await ContainerMachines().checkpoint(for: builder)
         let parts = Array(runtime.image.dropLast())
         let key = try packingKey(of: parts + [frozen.entry])
@@ -52,6 +52,20 @@ struct PackedDisks: DiskSource {
         return (entry, frozen.description.digests)
     }
 
+    private func provisionedOnVMs(with runtime: QEMURuntime) async throws -> (
+        CacheEntry, digests: [String: String]
+    ) {
+        let key = try builder.provisionedKey(over: runtime.image)
+        let entry = try await builder.cache.entry(
+            kind: "provisioned", key: key, progress: builder.progress.note, timings: builder.progress.timings
+        ) { staging in
+            try await builder.provision(with: runtime, into: staging)
+            try builder.mustBeStill(key, builder.provisionedKey(over: runtime.image))
+        }
+        return (entry, ["image": runtime.blank.key, "plays": entry.key])
+    }
+
+    /// Whether a checkpoint's `plays` digest still matches the profile's files.
     func isCurrent(_ checkpoint: Checkpoint) throws -> Bool {
         // The last two entries are the kernel and the blank disk. Without them, the image is that of the containers.
         let image = checkpoint.runtime.image

@@ -12,12 +12,12 @@ extension QEMUMachine {
     /// A machine whose disk server has ended counts as killed too.
     var wasKilled: Bool { (process?.exit ?? 0) > 128 || process != nil && disk?.exit != nil }
 
-    func holdStill() async throws -> Int {
+    func pause() async throws -> Int {
         process?.freeze()
         return try await unflushedWrites().count
     }
 
-    func goOn() { process?.goOn() }
+    func resume() { process?.goOn() }
 
     func cutPower(keepingSome seed: UInt64?) async throws {
         // The machine is off already. If its QEMU ended by itself, its disk server may still be running.
@@ -65,13 +65,13 @@ extension QEMUMachine {
         isPluggedIn = up
     }
 
-    func wreck() async throws {
+    func destroy() async throws {
         try await cutPower()
         try overlay.remove()
     }
 
     func replace(deadline: Duration) async throws {
-        try await wreck()
+        try await destroy()
         clockLag = nil
         isPluggedIn = true
         try await makeDisk(on: QEMURuntime.blankDisk)

@@ -67,7 +67,7 @@ actor QEMUMachine: Machine {
         }
         try SharedPath("\(folder)/qmp.sock").remove()
         let command = QEMUCommand(
-            spec: spec, architecture: site.plan.architecture, accelerator: accelerator, memory: memory,
+            spec: spec, architecture: .host, accelerator: accelerator, memory: memory,
             folder: inside, tap: spec.name, clockLag: clockLag)
         let control = try await Stages.measure(.qemu) {
             let process = try await site.namespace.start(
@@ -132,7 +132,7 @@ actor QEMUMachine: Machine {
             try await Stages.measure(.agent) { try await agent.sync(deadline: deadline) }
         } catch let error as ControlError where error.kind == .timedOut {
             // The console's log is deleted with the sandbox, so its last words go into the error.
-            let console = LastWords.of(screen)
+            let console = LastWords.of(self.console)
             throw ControlError(
                 kind: .timedOut, peer: error.peer, operation: error.operation, elapsed: error.elapsed,
                 detail: "\(error.detail); last output of its console: \(console ?? "nothing")")
@@ -143,7 +143,7 @@ actor QEMUMachine: Machine {
         }
     }
 
-    var screen: String { (try? SharedPath("\(folder)/serial.log").text()) ?? "" }
+    var console: String { (try? SharedPath("\(folder)/serial.log").text()) ?? "" }
 
     func run(_ command: [String], input: String?, deadline: Duration) async throws -> GuestCommandResult {
         try await agentInUse().run(command, input: input, deadline: deadline)

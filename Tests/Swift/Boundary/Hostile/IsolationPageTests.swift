@@ -57,16 +57,10 @@ import Testing
             let name = try #require(
                 row[3].wholeMatch(of: /([A-Za-z]+)\.([A-Za-z]+)\/([A-Za-z]+)\(.*\)/), "\(row)")
             let folder = name.1.hasSuffix("Tests") ? name.1.dropLast(5) : name.1
-            let sources = try FileManager.default.subpathsOfDirectory(
-                atPath: Self.checkout.appending(
-                    path: "Tests/\(folder == "Controls" ? "Labs" : "Swift")/\(folder)"
-                ).path
-            ).filter { $0.hasSuffix(".swift") }.map {
-                try String(
-                    contentsOf: Self.checkout.appending(
-                        path: "Tests/\(folder == "Controls" ? "Labs" : "Swift")/\(folder)/\($0)"),
-                    encoding: .utf8)
-            }
+            let tests = Self.checkout.appending(path: "Tests/Swift/\(folder)")
+            let sources = try FileManager.default.subpathsOfDirectory(atPath: tests.path)
+                .filter { $0.hasSuffix(".swift") }
+                .map { try String(contentsOf: tests.appending(path: $0), encoding: .utf8) }
             #expect(
                 sources.contains { $0.contains("struct \(name.2)") && $0.contains("func \(name.3)(") },
                 "\(row[3])")

@@ -35,7 +35,7 @@ final class TinyLab: LabProfile {
 
     init(folder: String) {
         var plan = LabPlan(
-            profile: "tiny", folder: folder, architecture: .host,
+            profile: "tiny", folder: folder,
             machines: ["one", "two"].enumerated().map { number, name in
                 var spec = MachineSpec(
                     name: name, address: "10.77.0.\(number + 1)",
@@ -43,7 +43,7 @@ final class TinyLab: LabProfile {
                     memoryMB: 384)
                 spec.cpus = number + 1
                 return spec
-            }, diskMB: 2048, forwards: [])
+            }, diskMB: 2048)
         plan.names = ["two.home": "10.77.0.2"]
         plan.production = []
         self.plan = plan

@@ -27,7 +27,7 @@ components:
   - component: k3s
     prod: v1.34.3+k3s1
     kind: absence
-    reason: profile lab runs services straight on the machines; profile cluster is to bring a Kubernetes
+    reason: services run straight on the machines
     cannotShow: [anything that Kubernetes does]
     changeClasses: [kubernetes, gitops]
   - component: Longhorn

@@ -11,7 +11,7 @@ grants:
     classes: [vault]
     reason: >-
       The same raft, Shamir seal, policies, leases and API, forked from Vault 1.14; the runbook's commands are Vault's own.
-      It shows nothing of an upgrade of Vault itself, which must wait for profile cluster.
+      It shows nothing of an upgrade of Vault itself.
     owner: the lab's operator
     expires: 2027-02-28
   - component: Vault Secrets Operator

@@ -37,7 +37,7 @@ struct Facts {
         for material in Material.allCases {
             let isTouched =
                 paths.contains {
-                    material.includes($0, profile: .init(profile: row.profile, hasManifest: false))
+                    material.includes($0, profile: .init(profile: row.profile))
                 }
                 || (material == .section && sections.contains(row.section))
             materials[material] = isTouched ? "changed" : "as before"
@@ -99,7 +99,7 @@ struct Facts {
         case "none began": verdicts = []
         case "unconfirmed": each { $0.faultConfirmed = false }
         case "drifted": each { $0.drift = ["Vault"] }
-        case "other profile": each { $0.profile = "cluster" }
+        case "other profile": each { $0.profile = "shop" }
         case "unknown stand-in":
             each { $0.substitutions.append(.init(component: "DNS", standIn: "dnsmasq", reason: "r")) }
         case "unknown commit": each { $0.materials = nil }

@@ -48,8 +48,10 @@ import Testing
     @Test func theSlotOfADeadProcessIsFree() async throws {
         let pool = try pool(["DRILL_SANDBOXES": "1"])
         let slot = "\(runs.root)/slots/1.json"
-        try Data(#"{"number": 1, "admitted": true, "demand": {"memoryMB": 3000, "cores": 1}}"#.utf8)
-            .write(to: URL(filePath: slot))
+        try Data(
+            #"{"number": 1, "process": 9, "admitted": true, "demand": {"memoryMB": 3000, "cores": 1}}"#.utf8
+        )
+        .write(to: URL(filePath: slot))
         let owner = try await Child.holding(slot)
         let (waits, isWaiting) = AsyncStream.makeStream(of: String.self)
         async let freed = pool.acquire(memoryMB: 1, deadline: .seconds(60)) { isWaiting.yield($0) }

@@ -76,7 +76,7 @@ import Testing
 
     private struct Bare: LabProfile {
         let plan = LabPlan(
-            profile: "lab", folder: "/", architecture: .host, machines: [], diskMB: 1, forwards: [])
+            profile: "bare", folder: "/", machines: [], diskMB: 1)
         let provisioningInputs: [String: String] = [:]
         func provision(_ sandbox: Sandbox, progress: BringUp) async throws {}
         func awaken(_ sandbox: Sandbox, progress: BringUp) async throws {}
@@ -89,7 +89,9 @@ import Testing
         let cache = try Cache.standard(environment: ["DRILL_CACHE": scratch("cache")])
         let runs = try RunFolders.open(environment: ["DRILL_RUNS": scratch("runs")])
         let builder = CheckpointBuilder(
-            profile: Bare(), provider: ContainerMachines(), image: nil, cache: cache, runs: runs, tools: "/",
+            profile: Bare(), provider: ContainerMachines(),
+            image: DebianImage(suite: "trixie", packages: [], user: "pi"), cache: cache, runs: runs,
+            tools: "/",
             progress: BringUp(timings: cache.timings) { _ in })
         var keys: Set<String> = []
         for text in ["one", "two"] {

@@ -14,8 +14,8 @@ import Testing
     }
 
     @Test func aLeaseOwnsAFolderUntilItIsReleased() async throws {
-        let lease = try Lease.take(in: runs, purpose: "VaultSeal", profile: "lab")
-        let other = try Lease.take(in: runs, purpose: "VaultSeal", profile: "lab")
+        let lease = try Lease.take(in: runs, purpose: "VaultSeal", profile: "cluster")
+        let other = try Lease.take(in: runs, purpose: "VaultSeal", profile: "cluster")
         #expect(runs.sandboxes == [lease.id, other.id].sorted())
         #expect(runs.isHeld(lease.id))
         #expect(runs.record(of: lease.id)?.purpose == "VaultSeal")
@@ -50,7 +50,7 @@ import Testing
     @Test func whoeverReapsASandboxDoesNotOwnIt() async throws {
         let lease = runs.leaseFile(of: "s-0004")
         let record =
-            #"{"id":"s-0004","owner":{"pid":0,"started":1},"started":0,"purpose":"drillctl up","profile":"lab"}"#
+            #"{"id":"s-0004","owner":{"pid":0,"started":1},"started":0,"purpose":"drillctl up","profile":"cluster","machines":[]}"#
         try Data(record.utf8).write(to: URL(filePath: lease))
         let reaper = try await Child.holding(lease)
         #expect(!runs.isHeld("s-0004"))

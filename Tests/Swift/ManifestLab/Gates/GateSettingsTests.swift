@@ -38,7 +38,7 @@ struct GateSettingsTests {
     @Test func theCanaryKeepsItsLinksInOrderAndNamesItsApp() throws {
         let canary = try Canary(YAMLNode(parsing: Self.canary, file: "profile.yml"), components)
         #expect(canary.links.map(\.name) == ["repository", "answer"])
-        let steps = try canary.section(in: components.files).boundSteps(with: [:])
+        let steps = try canary.section(in: components.files).runnableSteps()
         #expect(steps.map(\.block?.script) == ["createuser canary_role\n"])
     }
 

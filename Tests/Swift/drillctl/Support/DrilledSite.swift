@@ -24,11 +24,10 @@ struct DrilledSite {
     init(_ making: Making = Making()) throws {
         site = try GateSite(
             [
-                "RECOVERY_MAP.md": Self.map, "Fixtures/lab/CLUSTER_RECOVERY.md": Self.runbook,
-                "Fixtures/lab/parity.yml": making.parity, ".gate/policy.yml": making.policy,
-                "Fixtures/lab/plays/vault.yml": "- hosts: nothing\n",
-                "Fixtures/lab/ansible.cfg": "[defaults]\n",
-                "Fixtures/lab/inventory/hosts.yml": "all: {}\n", "Fixtures/lab/app/app.py": "print(1)\n",
+                "RECOVERY_MAP.md": Self.map, "Fixtures/cluster/CLUSTER_RECOVERY.md": Self.runbook,
+                "Fixtures/cluster/parity.yml": making.parity, ".gate/policy.yml": making.policy,
+                "Fixtures/cluster/plays/vault.yml": "- hosts: nothing\n",
+                "Fixtures/cluster/profile.yml": TwoProfileSite.manifest, "Ansible/guard/plugin.py": "pass\n",
             ], copying: [".gate/rules.yml"])
         for name in ["operator", "stranger"] {
             _ = try SigningKey.create(at: "\(site.program.scratch)/keys/\(name)")
@@ -36,7 +35,7 @@ struct DrilledSite {
         let trusted = try String(contentsOfFile: "\(site.program.scratch)/keys/operator.pub", encoding: .utf8)
         try site.commit([".gate/keys/operator.pub": trusted])
         try site.git("tag", "--force", "base")
-        try site.commit(["Fixtures/lab/plays/vault.yml": "- hosts: vault\n"])
+        try site.commit(["Fixtures/cluster/plays/vault.yml": "- hosts: vault\n"])
         try drill(making)
     }
 
@@ -46,9 +45,7 @@ struct DrilledSite {
         var record = RunRecord()
         record.shelf = .verdicts
         record.boundary = [.init(check: "connect", ok: true, seen: "unreachable", seconds: 0)]
-        record.digests.plays = try SourceDigest.of(
-            SourceDigest.provisioning, in: "\(site.repository)/Fixtures/lab")
-        record.digests.parity = SourceDigest.of(content: Data(making.parity.utf8))
+        record.digests = try ProfileMaterials.digests(ofProfile: "Fixtures/cluster", in: site.repository)
         making.record(&record)
         let run = try EvidenceStore(root: evidence).openRun(
             record, signedBy: making.isSigned ? SigningKey(contentsOf: key) : nil)
@@ -79,7 +76,7 @@ struct DrilledSite {
         let section = try Runbook(text: Self.runbook, name: "R").section(titled: "Vault is sealed")
         verdict.section = .init(title: section.title, line: section.line, sha256: section.sha256)
         verdict.mapRowSHA256 = try RecoveryMap(text: Self.map, name: "M").rows[0].sha256
-        verdict.sandbox.profile = "lab"
+        verdict.sandbox.profile = "cluster"
         verdict.sandbox.substitutions = [.init(component: "Vault", standIn: "OpenBao 2.7.2", reason: "r")]
         (verdict.commit, verdict.dirty) = (try site.git("rev-parse", "HEAD"), false)
         (verdict.result, verdict.reason) = (.passed, "whole again")
@@ -90,7 +87,7 @@ struct DrilledSite {
 
     static let map =
         MapTests.header
-        + "| lab | Vault is sealed | VaultSeal | one; two | vault, ansible, recovery | 10 min | 0 writes | - | - | - | - |\n"
+        + "| cluster | Vault is sealed | VaultSeal | one; two | vault, ansible, recovery | 10 min | 0 writes | - | - | - | - |\n"
     static let runbook = "# R\n\n## Vault is sealed\n\n- [AGENT] Look.\n"
     static let parity = """
         components:
@@ -104,6 +101,8 @@ struct DrilledSite {
         """
     static let policy = """
         maxAgeDays: 35
+        emptySectionMustFail: false
+        checks: {cluster: {ansible: [], vault: []}}
         grants:
           - {component: Vault, standIn: OpenBao, classes: [vault], reason: r, owner: o, expires: 2999-12-31}
 

@@ -55,12 +55,28 @@ struct Program {
         }
     }
 
-    /// Works in its own checkout from now on, with these files and a profile `lab`.
+    /// Works in its own checkout from now on, with these files and a small profile `cluster`.
     mutating func workThere(with files: [String: String]) throws {
-        try write(["Fixtures/lab/inventory/sandbox/hosts.yml": "all: {}\n"])
+        try write(["Fixtures/cluster/profile.yml": Self.smallManifest])
         try write(files)
         folder = ownCheckout
     }
+
+    /// A lab that is never built, with the drill of `MapTests.row`.
+    static let smallManifest = """
+        schema: 4
+        production: {networks: [192.168.1.200/29]}
+        machines: {pi1: {}}
+        probes: {vault: {run: "true"}}
+        stores: {orders: {use: http, address: "http://pi1/orders"}}
+        runbook: {path: CLUSTER_RECOVERY.md, values: {first-node: pi1}}
+        drills:
+          VaultSeal:
+            breaks: Vault is sealed
+            cases:
+        \(MapTests.seal.map { "      - {name: \($0), inject: {run: 'true'}, confirm: {use: vault.sealed}}" }.joined(separator: "\n"))
+
+        """
 
     static let checkout = URL(filePath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
@@ -79,7 +95,7 @@ struct Program {
             "DRILL_CACHE": "\(scratch)/cache", "DRILL_EVIDENCE": "\(scratch)/evidence", "COLUMNS": "80",
         ]
         // The real checkout may have a choice of `drillctl use`, which must not change what a test sees.
-        if folder == nil, environment["DRILL_ROOT"] == nil { variables["DRILL_PROFILE"] = "lab" }
+        if folder == nil, environment["DRILL_ROOT"] == nil { variables["DRILL_PROFILE"] = "cluster" }
         variables.merge(environment) { $1 }
         let command = wrapper + [path] + arguments
         let ended = try await Subprocess.run(

@@ -1,5 +1,6 @@
-import DrillKit
+import Environments
 import Foundation
+import ManifestLab
 import Testing
 
 /// A project of two machines with one drill, whose runbook and settings a test chooses; its lab is never built.
@@ -44,7 +45,7 @@ struct RunbookProject {
     func plan() async throws -> DrillPlan {
         let checkout = Checkout(path: program.ownCheckout)
         let environment = try DrillEnvironment(
-            checkout: checkout, profile: checkout.profile(named: "shop", environment: [:]),
+            checkout: checkout, profile: checkout.profile(named: "shop", as: Settings(variables: [:])),
             provider: Providers.named("containers")
         ) { _ in }
         return try await environment.judgedPlan(drill: "Down", case: "stopped")

@@ -1,6 +1,7 @@
-import DrillKit
+import Environments
 import Evidence
 import Foundation
+import ManifestLab
 import Testing
 
 @testable import DrillEngine
@@ -61,7 +62,8 @@ struct ShopSite {
     ) throws -> String {
         let store = clone.map { EvidenceStore.standard(in: $0, environment: [:]) } ?? self.store
         let checkout = try Checkout(from: clone ?? site.repository, environment: [:])
-        let profile = try checkout.profile(named: "sandbox", environment: ["CLUSTER_RECOVERY": runbook])
+        let profile = try checkout.profile(
+            named: "sandbox", as: Settings(variables: ["CLUSTER_RECOVERY": runbook]))
         let environment = try DrillEnvironment(
             checkout: checkout, profile: profile, provider: Providers.named("containers")
         ) { _ in }

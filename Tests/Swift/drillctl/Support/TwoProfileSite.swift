@@ -3,7 +3,7 @@ import Foundation
 import Runbooks
 import StrictYAML
 
-/// A repository with profile `lab` and a profile `cluster` that has a manifest, in which drills leave evidence.
+/// A repository with the profiles `shop` and `cluster`, in which drills leave evidence.
 struct TwoProfileSite {
     let site: GateSite
 
@@ -13,7 +13,7 @@ struct TwoProfileSite {
     private static let map =
         MapTests.header
         + [
-            "lab | Vault is sealed | VaultSeal | sealed", "lab | Power | DiskTrouble | full",
+            "shop | Vault is sealed | VaultSeal | sealed", "shop | Power | DiskFull | full",
             "cluster | Vault is sealed | VaultSeal | sealed",
             "cluster | Power | PowerCut | at once; old clocks",
         ].map { "| \($0) | \(classes) | 10 min | 0 writes | - | - | - | - |\n" }.joined()
@@ -22,21 +22,22 @@ struct TwoProfileSite {
     static let policy = """
         maxAgeDays: 35
         emptySectionMustFail: false
-        checks: {cluster: {ansible: [], gitops: [], vault: [], dns: [Plan]}}
+        checks: {cluster: {ansible: [], gitops: [], vault: [], dns: [Plan]}, shop: {ansible: []}}
 
         """
 
     init() throws {
         var files = [
             "RECOVERY_MAP.md": Self.map, ".gate/policy.yml": Self.policy,
-            "Ansible/guard/plugin.py": "pass\n", "Fixtures/cluster/profile.yml": Self.manifest,
+            "Ansible/guard/plugin.py": "pass\n",
             "Fixtures/cluster/hooks/unseal.sh": "true\n",
             "Fixtures/cluster/repositories/erp/values.yaml": "a: 1\n",
         ]
-        for profile in ["lab", "cluster"] {
+        for profile in ["shop", "cluster"] {
             files["Fixtures/\(profile)/CLUSTER_RECOVERY.md"] = Self.runbook
+            files["Fixtures/\(profile)/profile.yml"] = Self.manifest
             files["Fixtures/\(profile)/parity.yml"] = "components: []\n"
-            for name in ["plays/site.yml", "inventory/hosts.yml", "ansible.cfg", "app/app.py"] {
+            for name in ["plays/site.yml", "inventory/hosts.yml", "ansible.cfg"] {
                 files["Fixtures/\(profile)/\(name)"] = "# \(name)\n"
             }
         }
@@ -107,7 +108,7 @@ struct TwoProfileSite {
 
     private func runbook(of profile: String) throws -> Runbook {
         let folder = "\(site.repository)/Fixtures/\(profile)"
-        let entries = profile == "lab" ? [] : try YAMLNode(contentsOf: "\(folder)/profile.yml").entries()
+        let entries = try YAMLNode(contentsOf: "\(folder)/profile.yml").entries()
         let settings =
             try entries.first { $0.key == "runbook" }.map { try RunbookSettings($0.value) } ?? .init()
         return try Runbook(contentsOf: "\(folder)/\(settings.path)", settings: settings)
