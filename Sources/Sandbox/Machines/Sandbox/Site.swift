@@ -32,7 +32,7 @@ package struct Site: Sendable {
         let plan = request.plan
         let folder = claim.lease.folder
         let shared = RunFolders.shared(in: folder)
-        for part in ["\(folder)/logs"] + plan.machines.map({ "\(shared)/\($0.name)" }) {
+        for part in ["\(folder)/logs", shared] + plan.machines.map({ "\(shared)/\($0.name)" }) {
             try HostFiles.makePrivateFolder(part)
         }
         if let stage = request.source.stages.last {
