@@ -10,6 +10,8 @@ final class Skipping: SuiteTrait, TestTrait, TestScoping {
 
     private let hasCases: @Sendable (_ suite: String) throws -> Bool
     private let hasRunACase = Atomic(false)
+    /// A profile that cannot be read gives every suite the same error, which is reported once.
+    private static let reported = Mutex<Set<String>>([])
 
     fileprivate init(hasCases: @escaping @Sendable (String) throws -> Bool) { self.hasCases = hasCases }
 
@@ -34,6 +36,8 @@ final class Skipping: SuiteTrait, TestTrait, TestScoping {
         do {
             _ = try hasCases(test.nameOfSuite)
         } catch {
+            let isNew = Self.reported.withLock { $0.insert("\(error)").inserted }
+            if !isNew { try Test.cancel("the suite that has failed says why") }
             Issue.record("\(error)", sourceLocation: test.sourceLocation)
             return try await function()
         }

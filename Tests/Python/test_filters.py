@@ -25,9 +25,10 @@ SUITES = {f"Drills.{name}/" for name in OWN} | {f"Drills.Longhorn/{name}/" for n
 @pytest.fixture
 def swift_test(tmp_path):
     """Runs the program that `swift test` runs. It finds none of the lab's programs, so no lab can start."""
+    (tmp_path / "bash").symlink_to("/bin/bash")
 
     def run(*options, **variables):
-        environment = {"PATH": "/nowhere", "HOME": str(tmp_path), "DRILL_PROFILE": "cluster"} | variables
+        environment = {"PATH": str(tmp_path), "HOME": str(tmp_path), "DRILL_PROFILE": "cluster"} | variables
         environment |= {"DRILL_RUNS": f"{tmp_path}/runs", "DRILL_EVIDENCE": f"{tmp_path}/evidence"}
         command = [TESTS, "--testing-library", "swift-testing", *options]
         return subprocess.run(

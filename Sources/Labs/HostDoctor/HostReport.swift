@@ -25,7 +25,9 @@ package struct HostReport: Sendable {
         where !found.contains(remedy) {
             found.append(remedy)
         }
-        return found.filter { $0 == Self.setup } + found.filter { $0 != Self.setup }
+        // A longer remedy may include another, as `make setup PROVIDER=qemu` does.
+        found = found.filter { one in !found.contains { $0 != one && $0.contains(one) } }
+        return found.filter { $0.hasPrefix(Self.setup) } + found.filter { !$0.hasPrefix(Self.setup) }
     }
 
     /// Checks this host for one profile on one provider; it opens a namespace for a moment and changes nothing.
@@ -61,7 +63,7 @@ package struct HostReport: Sendable {
         let hasIDs = (try? SubordinateIDs.current()) != nil
         let ids: [HostCheck] = hasIDs ? [] : [.missing("subordinate user ids", "", remedy: setup)]
         let report = HostReport(checks: programs(for: environment) + ids)
-        guard let remedy = report.remedies.last else { return }
+        guard let remedy = report.remedies.first else { return }
         let missing = report.checks.filter { $0.state == .missing }.map(\.name)
         throw DrillError(
             "this host is not set up: it lacks \(missing.inWords)",

@@ -56,7 +56,7 @@ struct ChecksTests {
         #expect(
             NextSteps.lines(for: refused, under: configuration, digest: nil, base: "c0ffee") == [
                 "commit everything, then: drillctl apply --base c0ffee --profile cluster",
-                "commit everything, then: make drill FILTER='Canary'",
+                "commit everything, then: make drill FILTER='Canary' PROFILE=cluster",
                 "or add --run to `drillctl gate`, which does all of that",
             ])
         let accepted = try decide(

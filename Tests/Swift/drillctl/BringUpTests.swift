@@ -7,8 +7,7 @@ import Testing
 
     init() throws {
         program = try Program()
-        // Without the lab's programs, `up` builds nothing.
-        program.environment = ["PATH": "/nowhere"]
+        try program.hideLabPrograms()
     }
 
     @Test("Without the tools, `up` names the command that brings them, and leaves nothing")

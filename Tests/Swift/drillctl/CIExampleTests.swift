@@ -16,7 +16,7 @@ import Testing
         place = try DrilledSite()
         try site.git("branch", "change")
         try site.git("checkout", "--quiet", "-b", "trunk", "base")
-        try site.commit(["Fixtures/cluster/unknown-to-the-rules": "newer than the change\n"])
+        try site.commit(["unknown-to-the-rules": "newer than the change\n"])
         try site.git("checkout", "--quiet", "change")
     }
 
@@ -84,12 +84,14 @@ import Testing
         try site.commit(["Fixtures/cluster/plays/vault.yml": "- hosts: never drilled\n"])
         let (passed, summary) = try await run(example)
         #expect(!passed)
-        #expect(summary.contains("    refused: ") && summary.contains("these changed: plays"), "\(summary)")
+        #expect(
+            summary.contains("    refused: ") && summary.contains("these changed: the profile's files"),
+            "\(summary)")
     }
 
     @Test(arguments: examples)
     func `fails with a merge conflict in the summary`(example: String) async throws {
-        try site.commit(["Fixtures/cluster/unknown-to-the-rules": "something else\n"])
+        try site.commit(["unknown-to-the-rules": "something else\n"])
         let (passed, summary) = try await run(example)
         #expect(!passed && summary.contains("    CONFLICT"), "\(summary)")
     }

@@ -36,7 +36,7 @@ import Testing
     ])
     func `a host without the lab's programs gets one error`(command: [String], remedy: String) async throws {
         var program = try Program()
-        program.environment = ["PATH": "/nowhere"]
+        try program.hideLabPrograms()
         let ended = try await program.run(command)
         #expect(ended.exit == 2 && ended.err.split(separator: "\n").count == 1, "\(ended)")
         #expect(ended.err.hasPrefix("drillctl: this host is not set up: it lacks bwrap, "), "\(ended)")

@@ -112,7 +112,7 @@ import Testing
             $0.verdict = { ($0.result, $0.commit) = (.failed, String(repeating: "0", count: 40)) }
         },
         Breakage("a stand-in without a grant", "OpenBao 2.7.2 stands in for Vault, which does not count") {
-            $0.policy = "maxAgeDays: 35\n"
+            $0.policy = DrilledSite.policyWithoutGrants
         },
         Breakage("another stand-in than was granted", "a mock stands in for Vault, which does not count") {
             $0.verdict = { $0.sandbox.substitutions[0].standIn = "a mock" }

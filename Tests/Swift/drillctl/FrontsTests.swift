@@ -89,8 +89,7 @@ struct FrontsTests {
     @Test func `only make reads its variables, and nothing stale is no failure`() async throws {
         var program = try Program()
         try program.workThere(with: [
-            "Fixtures/cluster/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
-            "RECOVERY_MAP.md": MapTests.header + MapTests.row,
+            "RECOVERY_MAP.md": MapTests.header + MapTests.row
         ])
         program.environment = ["STALE": "1"]
         #expect(try await program.run(["explain", "--chosen-by-make"]).out == "VaultSeal\n")

@@ -33,12 +33,13 @@ import Testing
         let junit = "\(site.program.scratch)/gate.xml"
         let ended = try await site.gate("--class", "dns", "--junit", junit)
         #expect(ended.exit == 1 && ended.err.isEmpty, "\(ended)")
-        try expectGolden(ended.out, "gate-refused")
+        let base = try site.git("rev-parse", "--short=12", "base")
+        try expectGolden(ended.out.replacing(base, with: "BASE"), "gate-refused")
         try expectGolden(String(contentsOfFile: junit, encoding: .utf8), "gate-refused-junit")
         let json = try await site.gate("--json")
         #expect(json.exit == 1)
         let commits = json.out.replacing(#/"(base|head)" : "[0-9a-f]{40}"/#) { "\"\($0.1)\" : \"COMMIT\"" }
-        try expectGolden(commits, "gate-refused-json")
+        try expectGolden(commits.replacing(base, with: "BASE"), "gate-refused-json")
     }
 
     @Test("Evidence that is not where it should be says nothing of any drill: 2")

@@ -64,10 +64,12 @@ import Testing
     }
 
     @Test func neverPassesWithoutAPlanOrRules() async throws {
+        var program = program
+        try program.workThere(with: [:])
         for (arguments, says) in [
             (["-", "--protect", "a"], "standard input is empty"),
             (["none.json", "--protect", "a"], "none.json does not exist"),
-            ([plan, "--profile", "one-node"], "has no gate Plan"),
+            ([plan, "--profile", "cluster"], "has no gate Plan"),
         ] {
             let ending = try await program.run(["plan-check"] + arguments)
             #expect(ending.exit == 2 && ending.out.isEmpty && ending.err.contains(says), "\(ending)")

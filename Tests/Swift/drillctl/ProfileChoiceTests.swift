@@ -29,7 +29,6 @@ import Testing
     init() throws {
         program = try Program()
         try program.workThere(with: [
-            "Fixtures/cluster/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
             "Fixtures/shop/profile.yml": Self.manifest,
             "Fixtures/shop/CLUSTER_RECOVERY.md": "# Shop\n\n## Sealed\n\nUnseal.\n\n```sh\ntrue\n```\n",
             "RECOVERY_MAP.md": Self.map(cases: "sealed; clock behind"),

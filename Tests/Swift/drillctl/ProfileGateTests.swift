@@ -36,7 +36,7 @@ import Testing
 
     @Test(arguments: [
         "Fixtures/cluster/repositories/erp/values.yaml",
-        "Fixtures/cluster/hooks/unseal.sh", "Fixtures/cluster/iac/new.tf", "Ansible/guard/plugin.py",
+        "Fixtures/cluster/hooks/unseal.sh", "Fixtures/cluster/iac/new.tf",
     ])
     func `an edit outdates the verdicts of cluster, and needs only its drills`(path: String) async throws {
         try place.drill("shop")
@@ -51,6 +51,17 @@ import Testing
         #expect(
             refused.supply.first?.hasSuffix("make drill FILTER='VaultSeal|PowerCut' PROFILE=cluster") == true)
         try place.drill("cluster")
+        #expect(try await ask().decision == "accept")
+    }
+
+    @Test func `an edit of the collection outdates the verdicts of each profile`() async throws {
+        try place.drill("shop")
+        try place.drill("cluster")
+        try place.edit("Ansible/guard/plugin.py")
+        #expect(try await ask().missing.count == 5)
+        try place.drill("cluster")
+        #expect(try await ask().missing.map(\.name) == ["sealed", "full"])
+        try place.drill("shop")
         #expect(try await ask().decision == "accept")
     }
 

@@ -11,7 +11,7 @@ import Testing
         1. [AGENT] See which nodes are sealed; exits 2 while sealed.
 
            ```sh
-           vault status -address=https://<first-node>:8200
+           vault status -address=https://pi1:8200
            ```
 
         2. [HUMAN] Unseal each sealed node.
@@ -64,6 +64,10 @@ import Testing
     private func program(runbook: String) throws -> Program {
         var program = try Program()
         try program.workThere(with: [
+            "Fixtures/cluster/profile.yml": Program.smallManifest + """
+                tools: [{conda: vault=1.20.4, for: [operator], programs: [vault]}]
+                operator: {manualSteps: human.yml}
+                """,
             "Fixtures/cluster/human.yml": Self.human, "RECOVERY_MAP.md": Self.map, "runbook.md": runbook,
         ])
         return program

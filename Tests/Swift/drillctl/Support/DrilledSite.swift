@@ -99,11 +99,15 @@ struct DrilledSite {
             changeClasses: [vault]
 
         """
-    static let policy = """
+    /// It asks only for the drills.
+    static let policyWithoutGrants = """
         maxAgeDays: 35
         emptySectionMustFail: false
         checks: {cluster: {ansible: [], vault: []}}
-        grants:
+
+        """
+    static let policy = """
+        \(policyWithoutGrants)grants:
           - {component: Vault, standIn: OpenBao, classes: [vault], reason: r, owner: o, expires: 2999-12-31}
 
         """

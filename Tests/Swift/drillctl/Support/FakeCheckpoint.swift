@@ -14,10 +14,10 @@ struct FakeCheckpoint {
         for (name, text) in [
             (
                 "shares.json",
-                #"{"shares": ["share-one-of-two", "share-two-of-two"], "root_token": "the-root-token"}"#
+                #"{"unseal_keys": ["share-one-of-two", "share-two-of-two"], "root_token": "the-root-token"}"#
             ),
-            ("operator_token", Self.token), ("writer_token", "the-writer-token"),
-            ("offsite_token", "the-offsite-token"), ("canary_secret_id", "the-secret-id"),
+            ("operator-token", Self.token), ("writer_token", "the-writer-token"),
+            ("backup_token", "the-backup-token"), ("app_secret_id", "the-secret-id"),
             ("passwords/git", "the-git-password"), ("../manifest.json", "{}"),
         ] {
             let path = "\(safe)/\(name)"

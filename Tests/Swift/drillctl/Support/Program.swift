@@ -57,7 +57,10 @@ struct Program {
 
     /// Works in its own checkout from now on, with these files and a small profile `cluster`.
     mutating func workThere(with files: [String: String]) throws {
-        try write(["Fixtures/cluster/profile.yml": Self.smallManifest])
+        try write([
+            "Fixtures/cluster/profile.yml": Self.smallManifest,
+            "Fixtures/cluster/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
+        ])
         try write(files)
         folder = ownCheckout
     }
@@ -69,7 +72,6 @@ struct Program {
         machines: {pi1: {}}
         probes: {vault: {run: "true"}}
         stores: {orders: {use: http, address: "http://pi1/orders"}}
-        runbook: {path: CLUSTER_RECOVERY.md, values: {first-node: pi1}}
         drills:
           VaultSeal:
             breaks: Vault is sealed
@@ -77,6 +79,13 @@ struct Program {
         \(MapTests.seal.map { "      - {name: \($0), inject: {run: 'true'}, confirm: {use: vault.sealed}}" }.joined(separator: "\n"))
 
         """
+
+    /// Hides all programs but bash, as on a host that is not set up.
+    mutating func hideLabPrograms() throws {
+        try FileManager.default.createSymbolicLink(
+            atPath: "\(scratch)/bash", withDestinationPath: "/bin/bash")
+        environment["PATH"] = scratch
+    }
 
     static let checkout = URL(filePath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
