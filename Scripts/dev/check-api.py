@@ -12,7 +12,11 @@ TOP = Path(__file__).resolve().parents[2]
 PUBLIC = re.compile(r"(?m)^( *)(?:@\w+(?:\(.*?\))? |[a-z]+ )*?(?:public|open) (?!import )(?:indirect )?(\w+).*")
 DEPRECATED = re.compile(r"@available\([^)]*\b(?:deprecated|obsoleted)\b")
 #: The members of these are public without a modifier of their own.
-MEMBERS = {"enum": "case", "protocol": "func|var|init|subscript|associatedtype", "extension": "func|var|let|init|subscript"}
+MEMBERS = {
+    "enum": "case",
+    "protocol": "func|var|init|subscript|associatedtype",
+    "extension": "func|var|let|init|subscript",
+}
 
 
 def count_public(text: str) -> int:

@@ -31,11 +31,6 @@ extension Accelerator {
             return AcceleratorChoice(
                 accelerator: forced, tried: [], reason: "DRILL_ACCELERATOR says so", subject: "")
         }
-        guard architecture == .host else {
-            return AcceleratorChoice(
-                accelerator: .emulation, tried: [],
-                reason: "\(architecture.rawValue) guests on another processor", subject: "")
-        }
         let candidate = Accelerator.kvm
         guard access("/dev/kvm", R_OK | W_OK) == 0 else {
             return AcceleratorChoice(

@@ -4,7 +4,7 @@ import EmbeddedPython
 import Foundation
 import Machines
 
-/// The disks of virtual machines. The plays run on containers, whose files are then packed.
+/// The disks of virtual machines: the plays run on containers, whose files are then packed.
 ///
 /// So no play runs under emulation, and both providers drill the same files. Plays that need a kernel run on the VMs.
 struct PackedDisks {
