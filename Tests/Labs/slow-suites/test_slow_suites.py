@@ -25,7 +25,8 @@ def test_the_isolation():
     couplings = (ROOT / "Tests/Swift/Boundary/Hostile/COUPLINGS.md").read_text()
     named = re.findall(r"`(\w+Tests\.\w+/\w+\()", couplings)
     run([*patterns_of("isolation"), *map(re.escape, named)])
-    subprocess.run(["Scripts/dev/wall-proof.py", ".build/events.jsonl"], cwd=ROOT, check=True)
+    on_request = "ContainerProviderTests.VirtualMachineTests"
+    subprocess.run(["Scripts/dev/wall-proof.py", ".build/events.jsonl", on_request], cwd=ROOT, check=True)
 
 
 @pytest.mark.parametrize(

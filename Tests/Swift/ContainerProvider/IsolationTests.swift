@@ -26,36 +26,9 @@ import Testing
         #expect(held == (geteuid() == 0 ? [] : ["kernel settings of the host"]))
     }
 
-    /// Each attempt first reaches a stand-in on the sandbox's own segment; otherwise its failure would mean nothing.
     @Test func rootReachesItsSegmentAndNothingElse() async throws {
         try await TinyLab.with { sandbox, one, _ in
-            let checks = try await BoundaryProof.prove(sandbox.namespace).checks + sandbox.proveMachines()
-            try #require(checks.allSatisfy { $0.ok }, "no packet is sent from a machine that is not isolated")
-            let prod = try await ProdOnTheSegment.appear(in: sandbox, to: one)
-            for attempt in GuestAttempt.all {
-                for target in attempt.beyond {
-                    try await eventually(
-                        "\(attempt.name) reaches the stand-in at \(target)", within: .seconds(60)
-                    ) {
-                        try await attempt.made(on: one, at: target).exit == 0 ? () : nil
-                    }
-                }
-            }
-            try await prod.vanish()
-            for attempt in GuestAttempt.all {
-                #expect(try await attempt.made(on: one, at: attempt.there).exit == 0, "\(attempt.name)")
-            }
-            try await withThrowingTaskGroup { group in
-                for attempt in GuestAttempt.all {
-                    for target in attempt.beyond {
-                        group.addTask {
-                            let made = try await attempt.made(on: one, at: target)
-                            #expect(made.exit != 0, "\(attempt.name) to \(target)")
-                        }
-                    }
-                }
-                try await group.waitForAll()
-            }
+            try await GuestAttempt.expectAllToFail(on: one, in: sandbox)
         }
     }
 

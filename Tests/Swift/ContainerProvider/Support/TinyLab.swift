@@ -98,10 +98,13 @@ final class TinyLab: LabProfile {
     }
 
     /// Calls `body` with a restored sandbox and its two machines.
-    static func with(_ body: (Sandbox, _ one: any Machine, _ two: any Machine) async throws -> Void)
+    static func with(
+        provider: any Provider = ContainerMachines(),
+        _ body: (Sandbox, _ one: any Machine, _ two: any Machine) async throws -> Void
+    )
         async throws
     {
-        let builder = try builder().builder
+        let builder = try builder(provider: provider).builder
         try await builder.restore(builder.checkpoint(), purpose: "a test", use: .visit).closing {
             try await body($0, $0.machine("one"), $0.machine("two"))
         }
