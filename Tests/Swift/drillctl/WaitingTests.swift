@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Commands that take long, or that are killed. Each waits for a pipe, and so for the test.
+/// Commands that take long or are killed; each waits for a pipe, and so for the test.
 struct WaitingTests {
     /// Runs a script, whose `$0` is the program.
     private func run(_ script: String, in program: Program) async throws -> Program.Ending {
