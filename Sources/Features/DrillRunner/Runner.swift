@@ -136,13 +136,14 @@ package struct Runner: Sendable {
             case .verbose: .full
             case .quiet, .normal: .usual
             }
-        print("\n" + list.table(color: takesColor, length: length) + "evidence: \(folder.path)")
+        print("\n" + list.table(color: takesColor, length: length), terminator: "")
+        print("evidence: \(folder.path)".withoutControls)
         let missing = expectsAll ? Self.missing(of: chosen, in: list) : []
         try JUnitSuite(list, of: environment.profile.name, missing: missing).write(into: folder)
         let search = try SecretSearch(in: [folder], for: [secrets], readBy: environment.profile.secrets(in:))
-        print(search.text)
         let names = missing.map { $0 == $1 ? $0 : "\($0) / \($1)" }
-        if !names.isEmpty { print("no verdict: \(names.joined(separator: "; "))") }
+        if !names.isEmpty { print("no verdict: \(names.joined(separator: "; "))".withoutControls) }
+        print(search.text.withoutEscapes)
         return list.verdicts.allSatisfy { $0.result == .passed } && search.findings.isEmpty && missing.isEmpty
             ? .passed : .notPassed
     }

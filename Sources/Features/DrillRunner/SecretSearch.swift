@@ -7,7 +7,7 @@ import Provisioning
 package struct SecretSearch {
     /// The findings, by file and line; they never contain the secret itself.
     package let findings: [String]
-    private let counts: String
+    private let searched: String
 
     /// Gives the secrets in a secret store's folder, by name.
     package typealias Reader = (_ folder: String) throws -> [String: String]
@@ -28,15 +28,15 @@ package struct SecretSearch {
                 "there is no file to search in \(empty.joined(separator: ", "))",
                 next: "name a run's folder or files")
         }
-        counts =
-            "\(counted(results.reduce(0) { $0 + $1.0 }, "file", "files")), "
-            + "\(counted(Set(secrets.flatMap(\.values)).count, "secret", "secrets")) of "
-            + counted(checkpoints.count, "checkpoint", "checkpoints")
+        searched =
+            "\(counted(results.reduce(0) { $0 + $1.0 }, "file", "files")) for "
+            + "\(counted(Set(secrets.flatMap(\.values)).count, "known secret", "known secrets")), "
+            + "values behind names such as `password`, and well-known forms of keys"
     }
 
     /// Each finding, and a line that sums up.
     package var text: String {
-        (findings + ["searched for secrets: \(counts): \(counted(findings.count, "finding", "findings"))"])
+        (findings + ["searched \(searched): \(counted(findings.count, "finding", "findings"))"])
             .joined(separator: "\n")
     }
 

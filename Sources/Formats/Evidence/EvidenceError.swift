@@ -7,8 +7,6 @@ package struct EvidenceError: Error, Sendable, Equatable, CustomStringConvertibl
     package enum Code: String, Sendable {
         /// The operating system refused: full disk, missing permission, a file where a folder should be.
         case system
-        /// A secret that cannot be redacted safely, or one without a usable name.
-        case badSecret
         /// A journal with a damaged or misplaced line; a last line that was cut off is allowed.
         case tornJournal
         /// There is no such run.

@@ -67,18 +67,4 @@ enum JSONValue: Codable, Sendable, Equatable {
         case .object(let value): try container.encode(value)
         }
     }
-
-    /// The same value after `change` was applied to every string in it, keys included.
-    func mapStrings(_ change: (String) -> String) -> JSONValue {
-        switch self {
-        case .null, .bool, .integer, .number: self
-        case .string(let text): .string(change(text))
-        case .array(let values): .array(values.map { $0.mapStrings(change) })
-        case .object(let fields):
-            .object(
-                Dictionary(
-                    fields.map { (change($0.key), $0.value.mapStrings(change)) },
-                    uniquingKeysWith: { first, _ in first }))
-        }
-    }
 }

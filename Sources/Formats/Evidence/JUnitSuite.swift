@@ -1,3 +1,4 @@
+import Basics
 import Foundation
 
 /// Some tests as a JUnit file, which every CI can show.
@@ -19,11 +20,12 @@ package struct JUnitSuite {
     ) {
         let time = seconds.map { String(format: " time=\"%.1f\"", $0) } ?? ""
         let head = "  <testcase classname=\"\(Self.escaped(group))\" name=\"\(Self.escaped(test))\"\(time)"
+        let reasons = reasons.map(\.withoutSecrets)
         let first = Self.escaped(reasons.first ?? "")
         let all = Self.escaped(reasons.joined(separator: "\n"))
         let body =
             (outcome.map { "<\($0) message=\"\(first)\">\(all)</\($0)>" } ?? "")
-            + (output.map { "<system-out>\(Self.escaped($0))</system-out>" } ?? "")
+            + (output.map { "<system-out>\(Self.escaped($0.withoutSecrets))</system-out>" } ?? "")
         tests.append((outcome, head + (body.isEmpty ? "/>" : ">\(body)</testcase>")))
     }
 
@@ -40,9 +42,18 @@ package struct JUnitSuite {
             """
     }
 
+    /// Works on scalars, because a `<` with a combining accent is another character to Swift, but not to XML.
     private static func escaped(_ text: String) -> String {
-        text.split(separator: "\n").map { String($0).withoutControls }.joined(separator: "\n")
-            .replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
-            .replacing("\"", with: "&quot;")
+        text.withoutEscapes.unicodeScalars.reduce(into: "") { safe, scalar in
+            switch scalar {
+            case "&": safe += "&amp;"
+            case "<": safe += "&lt;"
+            case ">": safe += "&gt;"
+            case "\"": safe += "&quot;"
+            // Besides the control characters, XML 1.0 forbids only these.
+            case "\u{FFFE}", "\u{FFFF}": safe += "\u{FFFD}"
+            default: safe.unicodeScalars.append(scalar)
+            }
+        }
     }
 }

@@ -1,9 +1,16 @@
 extension String {
     /// The text on one line and without control characters, which could redraw the reader's terminal.
-    package var withoutControls: String {
+    package var withoutControls: String { withoutControls(except: []) }
+
+    /// The same for a text of several lines, which keeps its line feeds and tabs.
+    package var withoutEscapes: String { withoutControls(except: ["\n", "\t"]) }
+
+    private func withoutControls(except kept: Set<Unicode.Scalar>) -> String {
         String(
             String.UnicodeScalarView(
-                unicodeScalars.map { $0.properties.generalCategory == .control ? " " : $0 }))
+                unicodeScalars.map {
+                    $0.properties.generalCategory == .control && !kept.contains($0) ? " " : $0
+                }))
     }
 
     /// The text in an SGR style, such as `31` for red.

@@ -1,48 +1,59 @@
+import Basics
+import Foundation
+
 /// The output of one stream during one step: its first and last bytes, and how many there were between them.
 struct KeptOutput: Sendable {
-    /// How many bytes are kept of the beginning, and again of the end.
+    /// What is shown of an output.
+    struct Excerpt: Sendable {
+        /// Bytes that are not UTF-8 have become U+FFFD, and a terminal's CR LF has become LF.
+        let text: String
+        /// How many bytes in the middle are left out.
+        let omitted: Int
+    }
+
+    /// How many bytes are shown of the beginning, and again of the end.
     static let limit = 65_536
+    /// How many bytes are kept beyond each cut, to recognise a secret that lies across it.
+    private static let margin = 16_384
 
     private var head: [UInt8] = []
-    /// A ring buffer of what follows the head: its byte number n is at index n modulo the limit.
-    private var ring: [UInt8] = []
-    /// How many bytes followed the head.
-    private var beyond = 0
+    private var tail: [UInt8] = []
+    private var count = 0
 
-    /// How many bytes in the middle were not kept.
-    var omitted: Int { max(0, beyond - Self.limit) }
+    mutating func append(_ bytes: ArraySlice<UInt8>) {
+        let size = Self.limit + Self.margin
+        count += bytes.count
+        head += bytes.prefix(size - head.count)
+        tail += bytes.suffix(size)
+        if tail.count > 2 * size { tail = Array(tail.suffix(size)) }
+    }
 
-    /// What was kept, as text.
+    /// The whole output, or its two ends; no cut divides a secret, since its rest would not be recognised.
     ///
-    /// Bytes that are not UTF-8 become U+FFFD, and a terminal's CR LF becomes LF.
-    var text: String {
-        let oldest = beyond % Self.limit
-        let tail = omitted == 0 ? ring.prefix(beyond) : ring[oldest...] + ring[..<oldest]
-        let text =
-            omitted == 0
-            ? String(decoding: head + tail, as: UTF8.self)
-            : String(decoding: head, as: UTF8.self) + "\n[… \(omitted) bytes left out …]\n"
-                + String(decoding: tail, as: UTF8.self)
+    /// The text itself is not cleaned here, because the step is judged by it.
+    var excerpt: Excerpt {
+        guard count > 2 * Self.limit else {
+            return Excerpt(text: Self.text(head[...] + tail.suffix(count - head.count)), omitted: 0)
+        }
+        let beginning = Self.cleaned(head[...])
+        let end = Self.cleaned(tail.suffix(Self.limit + Self.margin))
+        // A cut is harmless if the cleaning gives the same with it as without it.
+        let lengths = ([0] + (5...14).map { 1 << $0 }).map { Self.limit - $0 }
+        let first = lengths.first { beginning.hasPrefix(Self.cleaned(head.prefix($0))) } ?? 0
+        let last = lengths.first { end.hasSuffix(Self.cleaned(tail.suffix($0))) } ?? 0
+        let omitted = count - first - last
+        return Excerpt(
+            text: Self.text(head.prefix(first)) + "\n[… \(omitted) bytes left out …]\n"
+                + Self.text(tail.suffix(last)), omitted: omitted)
+    }
+
+    private static func text(_ bytes: ArraySlice<UInt8>) -> String {
+        let text = String(decoding: bytes, as: UTF8.self)
         return text.contains("\r\n") ? text.replacing("\r\n", with: "\n") : text
     }
 
-    mutating func append(_ bytes: ArraySlice<UInt8>) {
-        let first = bytes.prefix(Self.limit - head.count)
-        if !first.isEmpty { head += first }
-        guard first.count < bytes.count else { return }
-        if ring.isEmpty { ring = [UInt8](repeating: 0, count: Self.limit) }
-        let last = bytes.dropFirst(first.count).suffix(Self.limit)
-        beyond += bytes.count - first.count - last.count
-        let start = beyond % Self.limit
-        put(last.prefix(Self.limit - start), at: start)
-        put(last.dropFirst(Self.limit - start), at: 0)
-        beyond += last.count
-    }
-
-    /// Copies the bytes as one block: in an unoptimised build, a loop would take half a minute for a flood of output.
-    private mutating func put(_ bytes: ArraySlice<UInt8>, at start: Int) {
-        bytes.withUnsafeBytes { source in
-            ring.withUnsafeMutableBytes { $0[start...].copyBytes(from: source) }
-        }
+    /// Leaves out a character that a cut has broken, at either end.
+    private static func cleaned(_ bytes: ArraySlice<UInt8>) -> String {
+        String(decoding: bytes, as: UTF8.self).trimmingCharacters(in: ["\u{FFFD}"]).withoutSecrets
     }
 }

@@ -19,6 +19,7 @@ package final class OperatorShell: Sendable {
     private let writer: StandardInputWriter
     private let terminal: Terminal
     private let streams: ShellStreams
+    private let afterEachStep: @Sendable () -> Void
     private let over = Mutex(false)
 
     /// The command that starts the shell.
@@ -30,9 +31,11 @@ package final class OperatorShell: Sendable {
 
     /// Opens a shell for `body`, and afterwards ends it with everything that it started, whatever the outcome.
     ///
+    /// - Parameter afterEachStep: Is called when a step has ended, before its output is read.
     /// - Throws: `OperatorError` with the shell's last output if it does not start; whatever `body` throws.
     package static func with<Value: Sendable>(
-        _ launch: ShellLaunch, _ body: (OperatorShell) async throws -> Value
+        _ launch: ShellLaunch, afterEachStep: @escaping @Sendable () -> Void = {},
+        _ body: (OperatorShell) async throws -> Value
     ) async throws -> Value {
         // Without this, writing to a shell that has ended would kill the whole test run.
         signal(SIGPIPE, SIG_IGN)
@@ -45,7 +48,7 @@ package final class OperatorShell: Sendable {
         ) { execution in
             let shell = OperatorShell(
                 folder: launch.folder, processID: execution.processIdentifier.value,
-                writer: execution.standardInputWriter, terminal: terminal)
+                writer: execution.standardInputWriter, terminal: terminal, afterEachStep: afterEachStep)
             let streams = shell.streams
             return try await withThrowingTaskGroup(of: Void.self) { readers in
                 readers.addTask { await streams.drain(execution.standardOutput, into: streams.stdout) }
@@ -61,11 +64,15 @@ package final class OperatorShell: Sendable {
         return result.closureResult
     }
 
-    private init(folder: String, processID: Int32, writer: StandardInputWriter, terminal: Terminal) {
+    private init(
+        folder: String, processID: Int32, writer: StandardInputWriter, terminal: Terminal,
+        afterEachStep: @escaping @Sendable () -> Void
+    ) {
         self.folder = folder
         self.processID = processID
         self.writer = writer
         self.terminal = terminal
+        self.afterEachStep = afterEachStep
         self.streams = ShellStreams()
     }
 
@@ -93,10 +100,11 @@ package final class OperatorShell: Sendable {
         }
         defer { earlier.cancel() }
         let end = await end(of: "\(role) 0,\(expected) \(step.file)\n", within: deadline, onAnswer: onAnswer)
+        let seconds = (clock.now - start) / .seconds(1)
+        afterEachStep()
         var result = ShellStepResult(
             end: end, notes: DriverNotes(in: folder), stdout: streams.stdout.take(),
-            stderr: streams.stderr.take(), terminal: streams.terminal.take(),
-            seconds: (clock.now - start) / .seconds(1))
+            stderr: streams.stderr.take(), terminal: streams.terminal.take(), seconds: seconds)
         if case .deadline = end, let earlier = try? await earlier.value {
             result.progress = StepProgress(
                 from: earlier, to: [result.stderr, result.stdout, result.terminal].map(\.text))

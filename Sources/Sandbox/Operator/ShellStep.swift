@@ -53,10 +53,10 @@ struct ShellStepResult: Sendable {
 
     var end: End
     var notes: DriverNotes
-    var stdout: KeptOutput
-    var stderr: KeptOutput
+    var stdout: KeptOutput.Excerpt
+    var stderr: KeptOutput.Excerpt
     /// What the terminal showed, for a step played by the human.
-    var terminal: KeptOutput
+    var terminal: KeptOutput.Excerpt
     var seconds: Double
     /// Nil unless the deadline has passed.
     var progress: StepProgress?

@@ -1,3 +1,5 @@
+import Basics
+
 /// What the output of a step shows when its time is over.
 enum StepProgress: Equatable {
     /// It has printed something new in the last part of its time.
@@ -22,7 +24,7 @@ enum StepProgress: Equatable {
             }
             repeated = repeated ?? late.last(where: Self.isError) ?? late.last
         }
-        self = repeated.map { .repeating(String($0.prefix(400))) } ?? .silent
+        self = repeated.map { .repeating($0.cleanPrefix(400)) } ?? .silent
     }
 
     /// The last lines that say something; a row of dots does not.

@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import Foundation
 import Runbooks
@@ -250,7 +251,8 @@ struct StepRunner {
         let text = ((try? file.text()) ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
         guard !text.isEmpty else { throw OperatorError("\(what) printed nothing") }
         guard StepValues.arePlainWords(text) || !values.isSpelt(value, in: step) else {
-            throw OperatorError("\(what) printed `\(text.prefix(80))`; it must print one line of plain words")
+            throw OperatorError(
+                "\(what) printed `\(text.cleanPrefix(80))`; it must print one line of plain words")
         }
         return text
     }

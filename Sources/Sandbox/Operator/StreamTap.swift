@@ -55,11 +55,11 @@ final class StreamTap: Sendable {
     }
 
     /// What the running step has printed so far.
-    var text: String { state.withLock(\.kept).text }
+    var text: String { state.withLock(\.kept).excerpt.text }
 
     /// The finished step's output, or everything that came if the stream ended without a mark.
-    func take() -> KeptOutput {
-        state.withLock { state in
+    func take() -> KeptOutput.Excerpt {
+        let kept = state.withLock { state in
             if let finished = state.finished {
                 state.finished = nil
                 return finished
@@ -70,6 +70,7 @@ final class StreamTap: Sendable {
             state.pending = []
             return kept
         }
+        return kept.excerpt
     }
 
     /// Uses memchr: a step may print 100 MB, for which an unoptimised loop in Swift would take half a minute.

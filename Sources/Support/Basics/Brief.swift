@@ -16,15 +16,17 @@ extension String {
     /// Cuts the middle out of a long text, usually a program's output; the end stays, since it often names the cause.
     fileprivate var withoutItsMiddle: String {
         guard count > 500 else { return self }
-        return shortened(to: 200) + suffix(100).drop { $0 != " " }
+        return shortened(to: 200) + cleanSuffix(100).drop { $0 != " " }
     }
 }
 
 extension StringProtocol {
     /// This text, cut at a word boundary to at most `length` characters plus an ellipsis if it is longer.
+    ///
+    /// Secrets are removed before the cut.
     package func shortened(to length: Int) -> String {
         guard count > length else { return String(self) }
-        let head = prefix(length)
+        let head = cleanPrefix(length)
         return "\(head[..<(head.lastIndex(of: " ") ?? head.endIndex)]) …"
     }
 }

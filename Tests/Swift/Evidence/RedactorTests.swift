@@ -22,10 +22,10 @@ import Testing
                 let whole = Data((before + secret + after).utf8).base64EncodedString()
                 let urlSafe = whole.replacing("+", with: "-").replacing("/", with: "_")
                 for text in [whole, urlSafe] {
-                    let redacted = redactor.redact("Authorization: Basic \(text)")
+                    let redacted = redactor.redact("It has sent \(text)")
                     #expect(redacted.contains("[redacted:token]"), "\(before) \(after)")
                     // A few bits of the secret's first and last bytes may remain, but nothing of what is between them.
-                    #expect(redacted.count <= "Authorization: Basic [redacted:token]".count + 14)
+                    #expect(redacted.count <= "It has sent [redacted:token]".count + 14)
                 }
             }
         }
@@ -88,15 +88,14 @@ import Testing
 
     @Test(arguments: ["", "abc", " abc \n"])
     func `refuses a short secret without showing it`(value: String) {
-        let error = #expect(throws: EvidenceError.self) { try Redactor(["share-9": value]) }
-        #expect(error?.code == .badSecret)
+        let error = #expect(throws: DrillError.self) { try Redactor(["share-9": value]) }
         #expect(error?.description.contains("'share-9'") == true)
         #expect(value.isEmpty || error?.description.contains(value) == false)
     }
 
     @Test(arguments: ["", "a]b", "a\nb"])
     func `refuses a name that would break the mark`(name: String) {
-        #expect(throws: EvidenceError.self) { try Redactor([name: "abcd1234"]) }
+        #expect(throws: DrillError.self) { try Redactor([name: "abcd1234"]) }
     }
 
     @Test func `leaves text alone when there is nothing to hide`() throws {

@@ -28,6 +28,16 @@ import Testing
         #expect(html.contains("Isolation was verified when the run began: all 17 checks passed."))
     }
 
+    @Test func removesSecretsThatAnOlderReleaseHasLeftInAJournal() throws {
+        let token = "hvs." + String(repeating: "a", count: 24)
+        try fixture.edit(fixture.failed.appending(path: "journal.jsonl")) {
+            $0.replace(#""stdout":""#, with: #""stdout":"DB_PASSWORD=hunter \#(token)\n"#)
+        }
+        let html = try fixture.html()
+        #expect(html.contains("DB_PASSWORD=[redacted:a secret value] [redacted:a Vault token]"))
+        #expect(!html.contains("hunter") && !html.contains(token))
+    }
+
     /// A game day has a run for each section, and eight copies of one list of stand-ins would bury the cases.
     @Test func tellsStandInsOnceUnlessTheyDiffer() throws {
         let (second, third) = ("20261125T160000Z-0002", "20261125T170000Z-0003")

@@ -94,10 +94,12 @@ import Testing
     @Test func `evidence that holds a secret is not committed`() async throws {
         let lab = try await SplitShop()
         try await lab.edit()
-        var record = RunRecord()
+        let run = try lab.shop.store.openRun(RunRecord(), signedBy: nil)
+        // Today's writer would remove the password, so the file is written as by an older release.
+        var record = run.record
         record.providerLimits = ["https://deploy:not-for-the-server@example.org/"]
-        _ = try lab.shop.store.openRun(record, signedBy: nil).beginCase(
-            Verdict(drill: "D", case: "c"), redactor: .none)
+        try EvidenceJSON.pretty.encode(record).write(to: run.folder.appending(path: "run.json"))
+        _ = try run.beginCase(Verdict(drill: "D", case: "c"), redactor: .none)
         try lab.shop.drill()
         try await lab.expectGate("--run", exits: 2, saying: "not committed, since it contains a secret")
         try await lab.sh("! git rev-parse --quiet --verify drill-evidence")

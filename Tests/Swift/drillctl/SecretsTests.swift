@@ -28,17 +28,19 @@ import Testing
         try run(saying: "[redacted:operator-token] was refused")
         let ended = try await program.run(["secrets"])
         #expect(ended.exit == 0)
-        #expect(ended.out == "searched for secrets: 3 files, 8 secrets of 1 checkpoint: 0 findings\n")
+        #expect(
+            ended.out.hasPrefix("searched 3 files for 8 known secrets, ")
+                && ended.out.hasSuffix(": 0 findings\n"))
     }
 
     @Test("Tells file, line and name, and never the secret")
     func tells() async throws {
         _ = try FakeCheckpoint(in: program)
-        // A case that is killed misses the search at its end.
+        // An older release has left this in the journal of a case that was killed.
         let run = try EvidenceStore(root: URL(filePath: "\(program.scratch)/evidence")).openRun(
             RunRecord(), signedBy: nil)
-        try run.beginCase(Verdict(drill: "VaultSeal", case: "operator seal"), redactor: .none)
-            .journal.record(.note(.init("said \(FakeCheckpoint.token)")))
+        let one = try run.beginCase(Verdict(drill: "VaultSeal", case: "operator seal"), redactor: .none)
+        try Data(#"{"text":"said \#(FakeCheckpoint.token)"}"#.utf8).write(to: one.journal.url)
         let ended = try await program.run(["secrets", "\(program.scratch)/evidence"])
         #expect(ended.exit == 1 && !ended.out.contains(FakeCheckpoint.token))
         try expectGolden(plain(ended.out), "secrets-found")
@@ -49,7 +51,7 @@ import Testing
         try run(saying: "not whole")
         let latest = "\(program.scratch)/evidence/latest"
         let followed = try await program.run(["secrets", latest])
-        #expect(followed.exit == 0 && followed.out.contains(": 3 files, "), "\(followed)")
+        #expect(followed.exit == 0 && followed.out.hasPrefix("searched 3 files "), "\(followed)")
         let empty = "\(program.scratch)/empty"
         try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: false)
         let refused = try await program.run(["secrets", latest, empty])

@@ -61,6 +61,7 @@ package struct CaseContext: Sendable {
         secretsWatch = FolderChanges(in: safe)
         secrets = try draft.secrets(safe)
         let redactor = try Redactor(secrets)
+        try KnownSecrets.add(secrets)
         evidence =
             try earlier?.evidence.beginningAgain(record.draft, redactor: redactor)
             ?? draft.run.beginCase(record.draft, redactor: redactor)
@@ -126,7 +127,9 @@ package struct CaseContext: Sendable {
     @Sendable package func learnSecrets() {
         guard secretsWatch.hasChanged() else { return }
         // A section may leave unreadable files in the secret store. That must not prevent the verdict.
-        try? evidence.journal.learn(draft.secrets(system.sandbox.safe))
+        guard let secrets = try? draft.secrets(system.sandbox.safe) else { return }
+        try? evidence.journal.learn(secrets)
+        try? KnownSecrets.add(secrets)
     }
 
     func player(human: HumanTable, stepDeadline: Duration) -> SectionPlayer {

@@ -38,7 +38,8 @@ struct SectionPlayer: Sendable {
         // The callbacks below cannot end the case. So they store their errors for later.
         let firstJournalError = Mutex<(any Error)?>(nil)
         let manualStepObjection = Mutex<Objection?>(nil)
-        let outcome = try await OperatorShell.with(launch) { shell in
+        // A step may create a new secret and print it, which must be known before its output is cut or written.
+        let outcome = try await OperatorShell.with(launch, afterEachStep: learnSecrets) { shell in
             await SectionFollower.follow(
                 section, in: shell, human: human,
                 stepDeadline: stepDeadline,
@@ -50,7 +51,7 @@ struct SectionPlayer: Sendable {
                     }
                 }, goesOn: goesOn
             ) { event in
-                do { try writeToJournal(event) } catch {
+                do { try journal.record(entry(for: event)) } catch {
                     firstJournalError.withLock { first in first = first ?? error }
                 }
                 report(event, in: section)
@@ -66,12 +67,6 @@ struct SectionPlayer: Sendable {
     private func perform(_ step: ManualAction) async throws -> ManualActionReport {
         try await beforeTouchingMachines()
         return try await system.manualSteps.perform(step)
-    }
-
-    private func writeToJournal(_ event: SectionEvent) throws {
-        // A step may create a new secret and print it. The journal must know that secret to redact it.
-        if case .stepFinished = event { learnSecrets() }
-        try journal.record(entry(for: event))
     }
 
     private func simulatedHuman() throws -> SimulatedHuman {

@@ -87,12 +87,13 @@ package final class Reporter: Sendable {
 
     /// Prints an error or an instruction, even if the user has chosen the level `quiet`.
     package func tell(_ line: String) {
-        state.withLock { state in Self.show(["\(state.program): \(line.withoutControls)"], in: &state) }
+        let line = line.withoutSecrets.withoutControls
+        state.withLock { state in Self.show(["\(state.program): \(line)"], in: &state) }
     }
 
     /// Reports a progress message, as part of the current task's case if there is one.
     package func say(_ line: String) {
-        let line = line.withoutControls
+        let line = line.withoutSecrets.withoutControls
         state.withLock { state in
             guard state.level != .quiet else { return }
             if let id = Self.currentCase, let lineWithTitle = state.board.note(line, of: id, at: .now) {
@@ -118,7 +119,7 @@ package final class Reporter: Sendable {
     package nonisolated(nonsending) func preparing<Value>(_ words: String, _ body: () async throws -> Value)
         async rethrows -> Value
     {
-        state.withLock { $0.preparation = words }
+        state.withLock { $0.preparation = words.withoutControls }
         defer { state.withLock { $0.preparation = nil } }
         return try await body()
     }

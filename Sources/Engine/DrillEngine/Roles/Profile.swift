@@ -34,7 +34,7 @@ package protocol Profile: Sendable {
     func builder(
         on provider: any Provider, cache: Cache, runs: RunFolders, progress: BringUp
     ) async throws -> CheckpointBuilder
-    /// The secrets in a sandbox's or a checkpoint's secret store, by name.
+    /// The secrets in a sandbox's or a checkpoint's secret store, and those that the profile gives, by name.
     func secrets(in folder: String) throws -> [String: String]
     /// Returns the interface to the lab in a sandbox of this profile, without contacting that lab.
     func system(in sandbox: Sandbox) throws -> any RunningLab

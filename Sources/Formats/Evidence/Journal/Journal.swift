@@ -1,3 +1,4 @@
+package import Basics
 package import Foundation
 import Ledger
 import Synchronization
@@ -45,10 +46,7 @@ package final class Journal: Sendable {
     package func learn(_ more: [String: String]) throws { try secrets.withLock { $0 = try $0.adding(more) } }
 
     /// Cleans a text for the terminal of this journal's secrets and of anything that looks like a secret.
-    package func redact(_ text: String) -> String {
-        var search = LastSearch(knowing: redactor)
-        return search.clean(text)
-    }
+    package func redact(_ text: String) -> String { redactor.redact(text) }
 
     /// The time since the journal began, from which each event's `at` is taken.
     package var elapsed: Duration { ContinuousClock.now - clockStart }

@@ -1,3 +1,4 @@
+package import Basics
 package import Foundation
 
 /// One case's evidence, open for writing: its journal, its verdict, and its two entries in the chain.
@@ -56,16 +57,16 @@ package final class EvidenceCase: Sendable {
 
     /// Writes the data that the verdict was judged from to `record.json`, without secrets; the chain does not cover it.
     package func keep(record: some Encodable) throws {
-        var search = LastSearch(knowing: journal.redactor)
+        let scan = SecretScan(knowing: journal.redactor)
         func isClean(_ data: Data) -> Bool {
-            let text = String(decoding: data, as: UTF8.self)
-            return search.clean(text).utf8.elementsEqual(data)
+            scan.findings(in: String(decoding: data, as: UTF8.self), of: CaseFiles.record).isEmpty
         }
         let encoder = JSONEncoder()
         encoder.outputFormatting = .withoutEscapingSlashes
         var data = try encoder.encode(record)
         if !isClean(data) {
-            data = try encoder.encode(search.clean(JSONDecoder().decode(JSONValue.self, from: data)))
+            data = try encoder.encode(
+                journal.redactor.redact(JSONDecoder().decode(JSONValue.self, from: data)))
             guard isClean(data) else { throw DrillError("a part of it looks like a secret") }
         }
         try Files.replace(folder.appending(path: CaseFiles.record), with: data)
@@ -110,8 +111,7 @@ package final class EvidenceCase: Sendable {
         var search = LastSearch(knowing: journal.redactor)
         try search.clean(journal: journal.url)
         try search.clean(ledger: folder.appending(path: CaseFiles.ledger))
-        let data = try EvidenceJSON.line.encode(search.clean(EvidenceJSON.tree(verdict)))
-        var cleaned = try EvidenceJSON.decoder.decode(Verdict.self, from: data)
+        var cleaned = try search.clean(verdict)
         if !search.lookalikes.isEmpty {
             cleaned.note(
                 "What looks like \(search.lookalikes.sorted().joined(separator: " and ")) was removed from the "

@@ -1,3 +1,4 @@
+package import Basics
 package import Foundation
 import Synchronization
 
@@ -43,8 +44,9 @@ package final class EvidenceRun: Sendable {
             }
             var record = state.record
             change(&record)
+            let cleaned = Redactor.none.redact(try EvidenceJSON.tree(record))
             try Files.replace(
-                folder.appending(path: CaseFiles.run), with: EvidenceJSON.pretty.encode(record))
+                folder.appending(path: CaseFiles.run), with: EvidenceJSON.pretty.encode(cleaned))
             state.record = record
         }
     }

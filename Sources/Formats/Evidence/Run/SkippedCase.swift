@@ -58,7 +58,7 @@ package struct SkippedCase: Codable, Sendable, Hashable {
     }
 
     static func write(_ cases: [SkippedCase], toRun folder: URL) throws {
-        try Files.replace(
-            folder.appending(path: fileName), with: EvidenceJSON.pretty.encode(File(cases: cases)))
+        let cleaned = Redactor.none.redact(try EvidenceJSON.tree(File(cases: cases)))
+        try Files.replace(folder.appending(path: fileName), with: EvidenceJSON.pretty.encode(cleaned))
     }
 }

@@ -15,7 +15,9 @@ extension VerdictList {
     }
 
     package func table(color: Bool, length: Length) -> String {
-        guard !verdicts.isEmpty || !skipped.isEmpty else { return "run \(run): no case was started\n" }
+        guard !verdicts.isEmpty || !skipped.isEmpty else {
+            return "run \(run.withoutControls): no case was started\n"
+        }
         let header = ["CASE", "VERDICT", "LONGEST OUTAGE", "RECOVERY", "LOST"]
         let rows =
             [header] + verdicts.map(Self.cells)
@@ -32,7 +34,7 @@ extension VerdictList {
         }
         if !notRun.isEmpty { counts.append("\(notRun.count) not run") }
         if notRun.count < skipped.count { counts.append("\(skipped.count - notRun.count) not applicable") }
-        lines += ["", "run \(run): \(counts.joined(separator: ", "))"]
+        lines += ["", "run \(run.withoutControls): \(counts.joined(separator: ", "))"]
         if verdicts.contains(where: { $0.mutation != nil }) {
             lines.append("a mutated drill counts for neither the gate nor the map")
         }

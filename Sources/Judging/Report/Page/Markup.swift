@@ -1,3 +1,4 @@
+import Evidence
 import Mustache
 
 /// Escapes texts from evidence for an HTML page, because a transcript may contain anything.
@@ -11,10 +12,12 @@ struct Markup: MustacheContentType {
     func escapeText(_ text: String) -> String { Self.escape(text) }
 
     /// The text with its markup escaped, and with visible characters in place of control characters.
+    ///
+    /// Secrets are removed again, since an older release may have written the evidence.
     static func escape(_ text: String) -> String {
         var safe = String.UnicodeScalarView()
         var previous: Unicode.Scalar?
-        for scalar in text.unicodeScalars {
+        for scalar in text.withoutSecrets.unicodeScalars {
             // Terminals end lines with CR LF; only the LF is kept.
             if scalar == "\n", previous == "\r" { safe.removeLast() }
             if let entity = entity(of: scalar) {

@@ -29,7 +29,7 @@ struct TranscriptPage {
                 step.command.split(whereSeparator: \.isNewline).first { !$0.allSatisfy(\.isWhitespace) } ?? ""
             return Step(
                 stepAnchor: "\(prefix)-step-\(index + 1)", line: step.line,
-                role: step.role == .human ? "HUMAN" : "AGENT", first: String(first.prefix(160)),
+                role: step.role == .human ? "HUMAN" : "AGENT", first: first.cleanPrefix(160),
                 ending: exit + took, command: step.command, answers: step.answers,
                 output: Self.text(step.stdout), complaint: Self.text(step.stderr), isCut: step.isTruncated,
                 isFailed: index == failing?.step, isSilent: step.stdout.isEmpty && step.stderr.isEmpty)

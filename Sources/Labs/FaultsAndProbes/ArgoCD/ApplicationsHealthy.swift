@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import DrillEngine
 import StrictYAML
@@ -36,7 +37,8 @@ struct ApplicationsHealthy: Probe, Component {
                 return state
             }
             // Keep the end of a long error: Helm's message, with its file and line, comes after the whole command line.
-            return "\(state) (\(error.count > 400 ? "\(error.prefix(100)) … \(error.suffix(300))" : error))"
+            return
+                "\(state) (\(error.count > 400 ? "\(error.cleanPrefix(100)) … \(error.cleanSuffix(300))" : error))"
         }
     }
 

@@ -29,9 +29,9 @@ struct HTTPProbe: MachineProbe, Component {
 
     func check(in testbed: Testbed) async throws -> String {
         let (status, body, target) = try await testbed.request(method, url, tokenFile: tokenFile, on: client)
-        let text = body.split(whereSeparator: \.isWhitespace).joined(separator: " ").prefix(160)
+        let text = body.split(whereSeparator: \.isWhitespace).joined(separator: " ").cleanPrefix(160)
         // The parameters of a redirect may have a token.
-        let words = target.isEmpty ? String(text) : "with a redirect to \(target.prefix { $0 != "?" })"
+        let words = target.isEmpty ? text : "with a redirect to \(target.prefix { $0 != "?" })"
         let seen = "\(url) answers \(status)\(words.isEmpty ? "" : " \(words)")"
         guard statuses.contains(status) else { throw NotYet(seen) }
         return seen

@@ -84,7 +84,7 @@ struct ManifestSystem: RunningLab {
     func pendingPods(since seconds: Double) async -> [String] {
         guard profile.gitOps != nil else { return [] }
         let said = try? await testbed.output(of: [GitOps.program, "pending", "\(seconds)"])
-        return said?.split(separator: "\n").map { String($0).withoutLoggedPasswords } ?? []
+        return said?.split(separator: "\n").map(String.init) ?? []
     }
 
     func likelyCauses(of failure: String, since seconds: Double) async -> [String] {
@@ -112,11 +112,7 @@ struct ManifestSystem: RunningLab {
     }
 
     func brokenServices(since seconds: Double) async -> [BrokenService] {
-        await testbed.brokenServices(since: seconds).map { service in
-            var service = service
-            service.output = service.output.withoutLoggedPasswords
-            return service
-        }
+        await testbed.brokenServices(since: seconds)
     }
 
     func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> {
@@ -192,11 +188,7 @@ struct ManifestSystem: RunningLab {
                     awk '/^[^ ]/ { skip = $2 ~ /^(sshd|sshd-session|sudo|qemu-ga)\[/ } !skip' | tail -n 300
                 """#)
         async let ofServices = testbed.serviceLogs()
-        return await (ownLogs() + refusals() + ofServices + ofMachines).map { log in
-            var log = log
-            log.text = log.text.withoutLoggedPasswords
-            return log
-        }
+        return await ownLogs() + refusals() + ofServices + ofMachines
     }
 
     /// The downloads and host names that the sandbox has refused, as a log.
@@ -219,13 +211,6 @@ struct ManifestSystem: RunningLab {
             text: output.map { $0.stdout + $0.stderr } ?? "it gave no answer in time")
         log.of = "The output of \(command.summary)"
         return [log]
-    }
-}
-
-extension String {
-    /// The text without SQL passwords: PostgreSQL logs a failed statement, even one that sets a leased password.
-    fileprivate var withoutLoggedPasswords: String {
-        replacing(/(?i)(password +)'[^']*'/) { "\($0.1)[redacted:password]" }
     }
 }
 

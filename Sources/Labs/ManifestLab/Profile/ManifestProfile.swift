@@ -268,7 +268,7 @@ package struct ManifestProfile: Profile {
     }
 
     package func secrets(in folder: String) throws -> [String: String] {
-        try SecretStore(folder: folder).secrets()
+        try SecretStore(folder: folder).secrets().merging(manifest.secrets) { stored, _ in stored }
     }
 
     package func system(in sandbox: Sandbox) throws -> any RunningLab {

@@ -98,7 +98,7 @@ package struct SecretStore: Sendable {
         }
     }
 
-    private static func isSecret(_ value: String, under key: String) -> Bool {
+    static func isSecret(_ value: String, under key: String) -> Bool {
         guard namesASecret(key), !value.hasPrefix("/") else { return false }
         // A password may be short or have spaces, unless it is a lowercase word like `postgres`, which is also a name.
         if key.lowercased().contains("pass"), !value.allSatisfy(\.isLowercase), !value.contains("\n") {

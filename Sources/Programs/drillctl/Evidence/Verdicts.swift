@@ -35,7 +35,8 @@ struct Verdicts: ParsableCommand {
         if json {
             print(try EvidenceJSON.text(list.verdicts))
         } else {
-            print(list.table(color: Output.takesColor), terminator: "")
+            // The table has colours of its own, and no other escapes.
+            Swift.print(list.table(color: Output.takesColor), terminator: "")
         }
         let allPassed = list.verdicts.allSatisfy { $0.result == .passed }
         if list.verdicts.isEmpty || !allPassed { throw ExitStatus.no }

@@ -12,7 +12,7 @@ struct DoctorReport {
     let lab: String
     let cache: Cache
 
-    /// The report; known secrets are redacted, and lines that look like one are left out.
+    /// The report, without secrets and without the users of URLs.
     func text() throws -> String {
         let host = Evidence.Host.current
         let entries = try cache.list()
@@ -49,12 +49,8 @@ struct DoctorReport {
         ]
         let redactor = try entries.filter { $0.kind == "checkpoint" && [.ready, .inUse].contains($0.state) }
             .reduce(Redactor.none) { try $0.adding(SecretStore(folder: "\($1.path)/safe").secrets()) }
-        let text = redactor.redact(parts.map { "## \($0)\n\($1)\n" }.joined(separator: "\n"))
-            .replacing(/:\/\/[^\/\s]+@/, with: "://")
-        let suspect = Set(SecretScan(knowing: redactor).findings(in: text, of: "").map(\.line))
-        return text.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
-            .map { suspect.contains($0 + 1) ? "[left out: it looks like a secret]" : $1 }.joined(
-                separator: "\n")
+        let text = parts.map { "## \($0)\n\($1)\n" }.joined(separator: "\n")
+        return redactor.redact(text.replacing(/:\/\/[^\/\s]+@/, with: "://"))
     }
 
     private static func end(of text: String?, lines: Int) -> String {

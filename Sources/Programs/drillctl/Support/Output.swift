@@ -8,6 +8,11 @@ import Synchronization
 /// Writes an error or an instruction to standard error, also with `--quiet`.
 @Sendable func tell(_ line: String) { Reporter.shared.tell(line) }
 
+/// Takes the place of Swift's `print` in all commands, so that no escape from a user's file reaches the terminal.
+func print(_ text: String, terminator: String = "\n") {
+    Swift.print(text.withoutEscapes, terminator: terminator)
+}
+
 /// Writes a line to standard output and flushes it, also to a file or a pipe, because somebody may be waiting for it.
 @Sendable func answer(_ line: String) {
     WaitingNotice.shared.stop()

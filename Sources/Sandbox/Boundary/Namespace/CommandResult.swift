@@ -1,3 +1,5 @@
+import Basics
+
 /// What a finished command left behind; a non-zero exit is a result, not an error.
 package struct CommandResult: Sendable {
     /// The exit status, or 128 plus the signal's number when a signal ended it.
@@ -25,7 +27,7 @@ package enum LastWords {
     /// The last line that is not blank, cut to 400 characters; nil if there is none.
     package static func of(_ text: String) -> String? {
         text.split(whereSeparator: \.isNewline).last { !$0.allSatisfy(\.isWhitespace) }.map {
-            String($0.prefix(400))
+            $0.cleanPrefix(400)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Foundation
 
 /// Finds why `ansible-playbook` failed; the last line of its output is only a host's line of the recap.
@@ -14,7 +15,7 @@ package enum FailedTask {
             $0.prefixMatch(of: /(?:TASK|RUNNING HANDLER) \[(.*)\]/)?.1
         }.first
         let host = lines[index].drop { $0 != "[" }.dropFirst().prefix { $0 != "]" }
-        let message = message(in: lines[index]).prefix(300)
+        let message = message(in: lines[index]).cleanPrefix(300)
         return "the task \"\(task ?? "")\" failed on \(host)\(message.isEmpty ? "" : ": \(message)")"
     }
 

@@ -105,9 +105,8 @@ import Testing
         ("token hvs.CAESIJzTq8abcdefghij", "a Vault token"),
         ("\"s.Gx4vbWq8ZkTzq1LmN7pRs2tU\"", "a Vault token"),
         ("key \(share)", "an unseal share"), ("Unseal Key 1: c2hhcmU=", "an unseal share"),
-        ("PGPASSWORD=hunter22 psql", "a database password"),
-        (#""PGPASSWORD": "hunter22""#, "a database password"),
-        ("&quot;PGPASSWORD&quot;: &quot;hunter22&quot;", "a database password"),
+        ("PGPASSWORD=hunter22 psql", "a secret value"),
+        (#""PGPASSWORD": "hunter22""#, "a secret value"),
         ("Authorization: Bearer abc.def", "an Authorization header"),
         (#"{\"authorization\":\"Basic dXNlcjp3b3Jk\"}"#, "an Authorization header"),
         ("-H X-Vault-Token:none-of-ours", "a Vault token's header"),
@@ -119,8 +118,7 @@ import Testing
 
     @Test(arguments: [
         "read -r PGPASSWORD; export PGPASSWORD", "PGPASSWORD=$word psql",
-        "PGPASSWORD=[redacted:ledger-password]", "PGPASSWORD=&quot;$word&quot; psql",
-        "PGPASSWORD=&#39;[redacted:ledger-password]&#39;", "PGPASSWORD=&lt;word&gt;",
+        "PGPASSWORD=[redacted:ledger-password]", "Authorization: Bearer &lt;word&gt;",
         "Authorization: Bearer [redacted:app-password]", "X-Vault-Token: $(cat token)",
         "-H X-Vault-Token:<token>",
         "postgresql://{{username}}:{{password}}@pi2", "https://pi1:8200/v1", "ssh pi@pi1:/srv", "s.t.",

@@ -91,14 +91,12 @@ extension SecretPattern {
     static func texts(of value: String, named name: String) throws -> Set<String> {
         let allowed = CharacterSet.alphanumerics.union(CharacterSet(charactersIn: "._- "))
         guard !name.isEmpty, name.unicodeScalars.allSatisfy(allowed.contains) else {
-            throw EvidenceError(
-                .badSecret,
+            throw DrillError(
                 "a secret has an unusable name; name it in letters, digits, space, '.', '_' or '-'")
         }
         let secret = value.trimmingCharacters(in: .whitespacesAndNewlines)
         guard secret.unicodeScalars.count >= Redactor.shortestSecret else {
-            throw EvidenceError(
-                .badSecret,
+            throw DrillError(
                 "the secret '\(name)' is shorter than \(Redactor.shortestSecret) characters and cannot be "
                     + "redacted safely; use a longer one")
         }

@@ -1,13 +1,11 @@
-package import Foundation
-
-/// Takes named secrets out of text: every occurrence becomes `[redacted:name]`.
+/// Takes secrets out of text: a known one becomes `[redacted:name]`, and so does each ``SecretLook``.
 ///
-/// A secret is found in plain text, in hexadecimal and in base64, standard or URL-safe, also inside a longer encoded
+/// A known secret is found in plain text, in hexadecimal and in base64, standard or URL-safe, also inside a longer encoded
 /// text. Each of these may be percent-encoded, or escaped as in JSON once or twice. Vault prints its shares both in
 /// base64 and in hexadecimal, so a base64 secret is also found as the hexadecimal of the bytes that it encodes. Not
 /// found: base64 broken over lines, a secret cut in two by shell quoting, and one split over two texts.
 package struct Redactor: Sendable {
-    /// A redactor that knows no secrets.
+    /// A redactor that knows no secrets, and removes only what looks like one.
     package static let none = Redactor()
 
     /// The minimum length of a secret; shorter ones are refused, because they would redact half of every text.
@@ -27,7 +25,7 @@ package struct Redactor: Sendable {
     /// Takes secrets by name; surrounding white space is removed, since secrets that are read from files often have
     /// some.
     ///
-    /// - Throws: ``EvidenceError`` with code `badSecret`, which names the secret and never shows it, if one has fewer
+    /// - Throws: ``DrillError``, which names the secret and never shows it, if one has fewer
     ///   than ``shortestSecret`` characters or its name is not letters, digits, space, `.`, `_` or `-`.
     package init(_ secrets: [String: String]) throws {
         self = try Redactor.none.adding(secrets)
@@ -53,10 +51,19 @@ package struct Redactor: Sendable {
         patterns.append(pattern)
     }
 
-    /// The text without secrets.
-    ///
+    /// The text without known secrets, and without what looks like one; all output is cleaned by this function.
+    package func redact(_ text: String) -> String { redact(text, looks: SecretLook.all) }
+
+    /// The same for a name that programs compare, which must stay as it is if it only reads like `token=expired`.
+    package func redact(name: String) -> String { redact(name, looks: SecretLook.wellKnown) }
+
+    private func redact(_ text: String, looks: [SecretLook]) -> String {
+        let text = withoutKnownSecrets(text)
+        return SecretLook.mayBeIn(text) ? looks.reduce(text) { $1.removed(from: $0) } : text
+    }
+
     /// Overlapping secrets are replaced together, under the name of the longest one.
-    package func redact(_ text: String) -> String {
+    private func withoutKnownSecrets(_ text: String) -> String {
         guard !patterns.isEmpty else { return text }
         var text = text
         return text.withUTF8 { bytes in
@@ -75,18 +82,8 @@ package struct Redactor: Sendable {
         }
     }
 
-    /// The value with every string in it redacted, keys included.
-    func redact(_ value: JSONValue) -> JSONValue {
-        patterns.isEmpty ? value : value.mapStrings(redact)
-    }
-
-    /// Redacts every string in a JSON document, where a secret may be escaped.
-    package func redact(json: Data) throws -> Data {
-        try JSONEncoder().encode(redact(JSONDecoder().decode(JSONValue.self, from: json)))
-    }
-
     /// The names of the secrets in the text, each with the UTF-8 offset at which it begins.
-    func occurrences(in text: String) -> [(name: String, offset: Int)] {
+    package func occurrences(in text: String) -> [(name: String, offset: Int)] {
         guard !patterns.isEmpty else { return [] }
         var text = text
         return text.withUTF8 { bytes in ranges(in: bytes).map { ($0.name, $0.range.lowerBound) } }

@@ -1,0 +1,1 @@
+../Runbooks/Dice.swift
