@@ -8,6 +8,10 @@ package struct WorkingTree: Sendable {
     package private(set) var paths: [String]
     /// The paths that belong to submodules.
     package let ofSubmodules: Set<String>
+    /// The files that git passes through a filter such as git-crypt, so that a commit may hide what they contain here.
+    package let filtered: Set<String>
+    /// Those of them that count as encrypted: by default Ansible's variables, for which a sandbox has stand-ins.
+    package internal(set) var withheld: Set<String>
 
     /// Asks git for the files of a folder.
     ///
@@ -23,6 +27,8 @@ package struct WorkingTree: Sendable {
         paths = (types.filter { $0.type == .typeRegular }.map(\.path) + links)
             .filter { path in !links.contains { path.hasPrefix($0 + "/") } }.sorted()
         ofSubmodules = all.subtracting(own)
+        filtered = try Self.filtered(among: types.filter { $0.type == .typeRegular }.map(\.path), in: folder)
+        withheld = filtered.filter { $0.contains(/(^|\/)((group_|host_)?vars|defaults)\//) }
     }
 
     /// The files at or below a path.
@@ -52,8 +58,9 @@ package struct WorkingTree: Sendable {
     /// Whether one of ``paths`` is a symbolic link.
     package func isLink(_ path: String) -> Bool { Self.type(of: "\(folder)/\(path)") == .typeSymbolicLink }
 
-    /// Whether Ansible Vault has encrypted a file as a whole.
+    /// Whether a file is encrypted as a whole, by Ansible Vault or as one of ``withheld``.
     package func isEncrypted(_ path: String) -> Bool {
+        if withheld.contains(path) { return true }
         let mark = Data("$ANSIBLE_VAULT;".utf8)
         guard !isLink(path), let file = FileHandle(forReadingAtPath: "\(folder)/\(path)") else {
             return false
@@ -85,13 +92,18 @@ package struct WorkingTree: Sendable {
                 try files.createDirectory(
                     atPath: "\(target)/\(path[..<slash])", withIntermediateDirectories: true)
             }
-            if let text = texts[path] ?? (isEncrypted(path) ? "{}\n" : nil) {
+            if let text = texts[path] ?? (isEncrypted(path) ? emptyText(for: path) : nil) {
                 try Data(text.utf8).write(to: URL(filePath: copy))
             } else {
                 try files.copyItem(atPath: "\(folder)/\(path)", toPath: copy)
                 if !addresses.isEmpty, !isLink(path) { try Self.replace(addresses, in: URL(filePath: copy)) }
             }
         }
+    }
+
+    /// A filtered file may also be a chart's template, where `{}` would be an object without a kind.
+    private func emptyText(for path: String) -> String {
+        withheld.contains(path) && !path.hasSuffix(".json") ? "" : "{}\n"
     }
 
     private static func replace(_ addresses: [String: String], in file: URL) throws {
@@ -134,9 +146,9 @@ package struct WorkingTree: Sendable {
     }
 
     /// Runs git in a folder that must be in a repository, and returns the output.
-    static func git(_ arguments: [String], in folder: String) throws -> String {
+    static func git(_ arguments: [String], input: String? = nil, in folder: String) throws -> String {
         do throws(Git.Failure) {
-            return String(decoding: try Git(in: folder).data(arguments), as: UTF8.self)
+            return String(decoding: try Git(in: folder).data(arguments, input: input), as: UTF8.self)
         } catch {
             throw DrillError(
                 "git cannot list the files of \(folder)", lastSeen: error.said,

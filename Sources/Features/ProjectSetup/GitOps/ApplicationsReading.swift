@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import DrillManifest
 import Foundation
@@ -23,17 +24,17 @@ struct ApplicationsReading: Decodable {
     /// The parts of deployed Applications that would be skipped if they were alone, each with the reason.
     let doubtful: [String: String]
     /// What could not be read, each with its file.
-    let problems: [String]
+    private(set) var problems: [String]
     /// ApplicationSets whose Applications only a running Argo CD can list.
     let unread: [String]
     /// The hosts that production serves.
-    let production: [String]
+    private(set) var production: [String]
     /// The addresses of the LAN.
-    let networks: [String]
+    private(set) var networks: [String]
     /// The addresses for which the lab has no stand-in, each with the Applications that use it.
     let unreachable: [String: [String]]
     /// The hosts of charts and images, some with a port.
-    let hosts: [String]
+    private(set) var hosts: [String]
     /// The images in production's own registry.
     let ownImages: [String]
     /// The keys of each Secret, and of each path in Vault.
@@ -45,17 +46,42 @@ struct ApplicationsReading: Decodable {
     let vaultService: String?
     let vaultFolders: [String]
     let postgresFolders: [String]
-    let postgresHosts: [String]
+    private(set) var postgresHosts: [String]
     /// The OpenTofu roots that the lab cannot apply, each with the reason.
     let leftOut: [String: String]
     /// A made-up value for each variable without a value in the OpenTofu roots that the lab applies.
     let variables: [String: String]
-    let buckets: [String]
+    private(set) var buckets: [String]
     /// The Applications that use S3, but do not show an endpoint and a bucket.
     let unclearBuckets: [String]
 
-    /// Renders a copy of a repository without a network, and repeats that whenever the result needs another clone beside it.
+    /// Reads a repository; of a file that git encrypts, the result has only the addresses of hosts and buckets.
     static func of(_ tree: WorkingTree, tools: String) async throws -> ApplicationsReading {
+        var hasFiltered = false
+        var reading = try await render(tree, tools: tools) {
+            hasFiltered = hasFiltered || !$0.filtered.isEmpty
+            return $0.withholdingAllFiltered
+        }
+        guard hasFiltered else { return reading }
+        let unlocked = try await render(tree, tools: tools, as: \.self)
+        reading.production = (reading.production + unlocked.production).distinct
+        reading.networks = (reading.networks + unlocked.networks).distinct
+        reading.hosts = (reading.hosts + unlocked.hosts).distinct
+        reading.postgresHosts = (reading.postgresHosts + unlocked.postgresHosts).distinct
+        reading.buckets = (reading.buckets + unlocked.buckets).distinct
+        if reading.problems != unlocked.problems {
+            reading.problems.append("that is because `init` reads the files that git encrypts as empty ones")
+        }
+        return reading
+    }
+
+    /// Renders a copy of a repository without a network, and repeats that whenever the result needs another clone beside it.
+    ///
+    /// - Parameter view: Gives the files of the repository, or of a clone, that are copied.
+    private static func render(_ tree: WorkingTree, tools: String, as view: (WorkingTree) -> WorkingTree)
+        async throws
+        -> ApplicationsReading
+    {
         let remotes = try JSONEncoder().encode(remotes(around: tree.folder))
         let name = URL(filePath: tree.folder).lastPathComponent
         var folders: Set = ["."]
@@ -64,10 +90,10 @@ struct ApplicationsReading: Decodable {
                 mounts: GitOps.mounts + [Mount(source: tools, target: "/tools")],
                 environment: ["PYTHONPATH": "/base"], checksYAML: false,
                 copy: { copy in
-                    try tree.copy(to: copy)
+                    try view(tree).copy(to: copy)
                     for clone in folders where clone != "." {
                         let place = SeededClone.place(of: URL(filePath: clone).lastPathComponent)
-                        try WorkingTree(of: "\(tree.folder)/\(clone)").copy(to: "\(copy)/\(place)")
+                        try view(WorkingTree(of: "\(tree.folder)/\(clone)")).copy(to: "\(copy)/\(place)")
                     }
                     try remotes.write(to: URL(filePath: "\(copy)/.remotes.json"), options: .atomic)
                 },

@@ -21,7 +21,8 @@ package struct PlayCheck {
     /// Whether the first run has yet to install the manifest's Ansible, and its roles and collections.
     private let lacks: (packages: Bool, requirements: Bool)
     private var texts: AnsibleFiles {
-        AnsibleFiles(folder: manifest.files.folder, paths: manifest.files.tree?.paths ?? [])
+        let paths = manifest.files.tree.map { tree in tree.paths.filter { !tree.withheld.contains($0) } }
+        return AnsibleFiles(folder: manifest.files.folder, paths: paths ?? [])
     }
 
     /// Runs the check with the manifest's Ansible if that is in the cache, and otherwise with the host's Ansible.
@@ -34,6 +35,7 @@ package struct PlayCheck {
         lacks = ansible.isComplete ? (false, false) : (!manifest.ansible.packages.isEmpty, hasRequirements)
         var inventories: [String: String] = [:]
         do { inventories = try await profile.derivedInventories() } catch { problems.append("\(error)") }
+        do { problems += try await profile.exposedVariables() } catch { unread.append("\(error)") }
         try checkFiles()
         checkRelease()
         let inputs = ProvisioningInputs(of: profile)
@@ -228,7 +230,7 @@ package struct PlayCheck {
                     : "\(link) is a link to something that is missing or that git ignores, so it is broken in a sandbox"
             )
         }
-        // The inventory's copy includes its variable files even if git ignores them, so do not report those.
+        // The inventory's copy has stand-ins for its own variable files, so do not report those.
         let copied =
             manifest.production.inventory.map { InventorySource($0, in: tree.folder).files(in: tree) } ?? []
         let variables = try tree.ignored(matching: ["*group_vars/*", "*host_vars/*"]).filter { path in

@@ -18,7 +18,7 @@ struct AnsibleLayout {
     private(set) var tasks: [PlayTask] = []
     /// The container images that the files of the chosen playbooks name.
     private(set) var images: [String] = []
-    /// The variables that the playbooks need, and whose values are only in Ansible Vault.
+    /// The variables that the playbooks need, and whose values are only in encrypted files.
     private(set) var secrets: [String] = []
     private(set) var servers: [OutsideServer] = []
     private(set) var system = TargetSystem()
@@ -83,13 +83,14 @@ struct AnsibleLayout {
     {
         let collections = OwnCollection.all(in: tree)
         let settings = AnsibleConfiguration(project.configuration, in: tree.folder)
+        let hosts = try inventory.forReadingPlays()
         let candidates = given.isEmpty ? project.playbooks : given
-        let arguments = ["--inventory=\(inventory.path)", "--"] + candidates
+        let arguments = ["--inventory=\(hosts.path)", "--"] + candidates
         let reading = try await IsolatedAnsible.with(
-            collections: collections, environment: InventoryCopy.environment(for: inventory.path, settings)
+            collections: collections, environment: InventoryCopy.environment(for: hosts.path, settings)
         ) { [inventory] in
-            try tree.withoutUnrelatedFolders(besides: [inventory.path] + candidates).copy(
-                to: $0, and: inventory.files)
+            try tree.withholdingAllFiltered.withoutUnrelatedFolders(besides: inventory.files + candidates)
+                .copy(to: $0, and: hosts.files, texts: hosts.texts)
         } _: { ansible in
             let usual = system.release
             let first = try await ansible.plays(arguments, on: usual)
@@ -165,9 +166,11 @@ struct AnsibleLayout {
     {
         let plain = tree.paths.filter {
             $0.has(anyOf: ["vars/", "defaults/"]) && !$0.has(anyOf: ["example", "sample", ".sops."])
+                && !tree.filtered.contains($0)
         }.map { "\n" + contents.text($0) }.joined()
+        let hasEncryptedFiles = !inventory.encrypted.isEmpty || !tree.filtered.isEmpty
         return missing.filter {
-            $0.isEncrypted || !inventory.encrypted.isEmpty && !plain.has("\n\($0.name):")
+            $0.isEncrypted || hasEncryptedFiles && !plain.has("\n\($0.name):")
         }
         .map(\.name).distinct
     }

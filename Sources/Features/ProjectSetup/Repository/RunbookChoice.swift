@@ -1,4 +1,5 @@
 import Basics
+import DrillManifest
 import JobWatching
 import Runbooks
 import StrictYAML
@@ -41,10 +42,13 @@ struct RunbookChoice {
     init?(_ path: String, in repository: String) throws(RunbookError) {
         let file = "\(repository)/\(path)"
         let plain = try Self.read(file, stepRules: [])
-        stepRules =
+        let rules =
             plain.sections.filter { $0.steps.isEmpty && Self.isAboutRecovery($0.title) }.flatMap(
                 plain.rulesForCommandsInText
             ).distinct
+        // A rule quotes its command, which must not get from an encrypted page into the manifest.
+        let mayQuote = rules.isEmpty || (try? WorkingTree.filtered(among: [path], in: repository)) == []
+        stepRules = mayQuote ? rules : []
         let runbook = try stepRules.isEmpty ? plain : Self.read(file, stepRules: stepRules)
         let preface = runbook.procedures.dropLast().first {
             $0.hasSteps && $0.title.contains(/(?i)^[\d. ]*(before (any|every|each|all)|avant (tout|chaque))/)

@@ -56,6 +56,22 @@ extension ManifestProfile {
         return texts
     }
 
+    /// One line for each value that an older release has copied from a private file into one that git would add.
+    package func exposedVariables() async throws -> [String] {
+        guard let source = inventorySource, let tree = manifest.files.tree else { return [] }
+        let copies = inventoryCopies.filter { !tree.filtered.contains($0) }
+        guard !copies.isEmpty, !source.privateFiles(in: tree).isEmpty else { return [] }
+        let inventory = try await InventoryCopy(
+            of: source.path, configuration: manifest.ansible.configuration, in: tree)
+        return try copies.flatMap { copy in
+            try inventory.variablesExposed(by: HostFiles.text("\(tree.folder)/\(copy)") ?? "")
+                .sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map { name, line in
+                    "\(copy):\(line): the value of \(name) is from a file that git ignores or encrypts; "
+                        + "run `drillctl init --refresh`, and if it is a secret that was committed, change it in production"
+                }
+        }
+    }
+
     private func refreshedCopies(of source: InventorySource, in tree: WorkingTree) async throws -> [String:
         String]
     {

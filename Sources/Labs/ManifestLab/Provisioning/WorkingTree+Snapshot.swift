@@ -25,6 +25,8 @@ extension WorkingTree {
                 if let target = try? files.destinationOfSymbolicLink(atPath: file) {
                     key.add("\(place)\(path)@", string: target)
                     if !tree.leadsOutside(path) { links[place + path] = target }
+                } else if tree.withheld.contains(path) {
+                    key.add("\(place)\(path)?", string: "")
                 } else {
                     try key.add(place + path + (files.isExecutableFile(atPath: file) ? "*" : ""), file: file)
                 }

@@ -1,31 +1,41 @@
+import Basics
 import Boundary
 package import DrillManifest
 import Foundation
 import Runbooks
 import StrictYAML
+import Yams
 
 /// Production's inventory, read in isolation, and the file that a sandbox gets in its place.
 package struct InventoryCopy {
     package let path: String
-    package let production: ProductionInventory
+    /// Its hosts and variables, with stand-ins for those that no commit shows.
+    package private(set) var production: ProductionInventory
     /// Its files, which git may ignore.
     package let files: [String]
-    /// The repository's files that Ansible Vault or SOPS has encrypted.
+    /// The repository's files that Ansible Vault, SOPS or a filter of git encrypts.
     package let encrypted: [String]
     /// What is wrong with the text of its files, although Ansible has read them.
     package let mistakes: [String]
     private let tree: WorkingTree
+    /// Those of its files that git ignores, or passes through a filter.
+    private let privateFiles: [String]
+    private var privateVariables = PrivateVariables()
+    /// The names of the private variables that have got a stand-in.
+    private var hidden: Set<String> = []
 
     /// Has Ansible read it.
     ///
     /// - Throws: `DrillError` if it cannot, or if no host is left to stand in for.
     package init(of path: String, configuration: String?, in tree: WorkingTree) async throws {
-        let files = InventorySource(path, in: tree.folder).files(in: tree)
+        let source = InventorySource(path, in: tree.folder)
+        let files = source.files(in: tree)
         let settings = AnsibleConfiguration(configuration, in: tree.folder)
         let texts = AnsibleFiles(of: tree)
         let yaml = try await IsolatedAnsible.with(environment: Self.environment(for: path, settings)) {
             try tree.withoutUnrelatedFolders(besides: files).copy(
-                to: $0, and: files + [configuration].compactMap(\.self))
+                to: $0, and: files + [configuration].compactMap(\.self),
+                texts: tree.unlockedTexts(among: files))
         } _: { ansible in
             do { return try await ansible.inventory(path) } catch let error as DrillError {
                 throw texts.cause(of: error, among: files, configuration: configuration)
@@ -34,6 +44,7 @@ package struct InventoryCopy {
         self.path = path
         self.files = files
         self.tree = tree
+        privateFiles = source.privateFiles(in: tree)
         encrypted =
             ((files + tree.paths).filter(tree.isEncrypted) + files.filter { $0.contains(".sops.") }).distinct
         production = try ProductionInventory(yaml: yaml, defaultUser: settings["remote_user"])
@@ -42,6 +53,49 @@ package struct InventoryCopy {
         guard !production.hosts.isEmpty, !production.machineOfHost.keys.contains(where: \.hasOddSpace) else {
             throw DrillError(mistakes.first ?? "\(path) has no host that is reached by SSH")
         }
+        guard !privateFiles.isEmpty else { return }
+        let shown = try await readWithoutPrivateFiles(configuration, settings)
+        privateVariables = PrivateVariables(of: production, shown: shown)
+        hidden = Set(privateVariables.exposed(in: production.document).keys)
+        production.document = privateVariables.hidden(in: production.document)
+    }
+
+    /// Has Ansible read the inventory again, since it does not tell from which file a variable comes.
+    ///
+    /// The answer is nil if the rest cannot be read without the private files.
+    private func readWithoutPrivateFiles(_ configuration: String?, _ settings: AnsibleConfiguration)
+        async throws -> Node?
+    {
+        let hosts = try Yams.serialize(node: PrivateVariables.withoutVariables(production.document))
+        let isPrivate = WorkingTree.resolve(path, in: tree.folder).map(privateFiles.contains) == true
+        let read = isPrivate ? substitute : path
+        let yaml = try await IsolatedAnsible.with(environment: Self.environment(for: read, settings)) {
+            try tree.withholdingAllFiltered.withoutUnrelatedFolders(besides: files).copy(
+                to: $0, and: files.filter { !privateFiles.contains($0) } + [configuration].compactMap(\.self),
+                texts: [substitute: hosts])
+        } _: { ansible in
+            try? await ansible.inventory(read)
+        }
+        try Task.checkCancellation()
+        return try yaml.flatMap { try Yams.compose(yaml: $0) }
+    }
+
+    /// A place for a file that stands for the inventory, at which Ansible finds the same `group_vars`.
+    private var substitute: String {
+        let folder = HostFiles.isFolder("\(tree.folder)/\(path)") ? path : path.parent
+        let real = WorkingTree.resolve(folder, in: tree.folder) ?? folder
+        return (real.isEmpty ? "" : real + "/") + "drillctl-hosts.yml"
+    }
+
+    /// The inventory with which to read the plays, and what a copy of the tree needs for it; it has no private value.
+    package func forReadingPlays() throws -> (path: String, files: [String], texts: [String: String]) {
+        guard !privateFiles.isEmpty else { return (path, files, [:]) }
+        return (substitute, [], [substitute: try Yams.serialize(node: production.document)])
+    }
+
+    /// The private variables whose values are in the text of a copy, with their lines.
+    package func variablesExposed(by copy: String) throws -> [String: Int] {
+        try Yams.compose(yaml: copy).map(privateVariables.exposed) ?? [:]
     }
 
     /// The variables with which Ansible reads an inventory, also a sample such as `hosts.yml.example`.
@@ -79,17 +133,17 @@ package struct InventoryCopy {
         let inventory = try SandboxInventory(
             production, machines: machines, users: users, networks: networks, spares: spares,
             groupVariables: groupVariables)
-        var notes = encrypted.map {
+        var notes = encrypted.filter { !privateFiles.contains($0) }.map {
             "\($0) is encrypted, so a sandbox has none of its variables; `vars` gives them stand-ins"
         }
         notes += mistakes
-        if tree.paths(following: path).isEmpty {
-            notes.append(
-                "git ignores \(path): check the copy of its variables for secrets before you commit it")
-        }
         let lists: [(String, Set<String>)] = [
             ("left out, since the manifest has no machine for them", inventory.leftOut),
             ("encrypted variables have stand-ins; `vars` gives them other values", inventory.encrypted),
+            (
+                "git ignores or encrypts \(privateFiles.inWords), so these variables have stand-ins; `vars` gives them other values",
+                hidden.filter { $0.wholeMatch(of: SandboxInventory.connection) == nil }
+            ),
             (
                 "these hosts use the login \(users[0]), since `image.user` lacks their own user",
                 Set(production.users).subtracting(users)

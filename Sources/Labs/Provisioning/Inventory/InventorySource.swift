@@ -37,6 +37,12 @@ package struct InventorySource {
         return files + places.filter { tree.isLink($0) && !tree.leadsOutside($0) }
     }
 
+    /// Those of its files whose text no commit shows, since git ignores them or passes them through a filter.
+    package func privateFiles(in tree: WorkingTree) -> [String] {
+        let shown = Set(tree.paths).subtracting(tree.filtered)
+        return files(in: tree).filter { !shown.contains($0) && !tree.isLink($0) }
+    }
+
     /// The comment that records the digest of the source files, to be written into a copy.
     package func stamp(in tree: WorkingTree) -> String {
         var key = CacheKey()
@@ -47,10 +53,15 @@ package struct InventorySource {
 
     /// Whether the source files have changed since a copy was made.
     ///
-    /// False for a copy without a stamp, which the user wrote, and for a clone that lacks an inventory that git ignores.
+    /// False for a copy without a stamp, which the user wrote, and for a clone that lacks or has locked a private file.
     package func isNewer(than copy: String, in tree: WorkingTree) -> Bool {
         let text = (try? String(contentsOfFile: "\(folder)/\(copy)", encoding: .utf8)) ?? ""
         return text.contains(Self.label) && FileManager.default.fileExists(atPath: "\(folder)/\(path)")
-            && !text.contains(stamp(in: tree))
+            && !text.contains(stamp(in: tree)) && !isLocked(in: tree)
+    }
+
+    private func isLocked(in tree: WorkingTree) -> Bool {
+        let filtered = files(in: tree).filter(tree.filtered.contains)
+        return tree.unlockedTexts(among: filtered).count < Set(filtered).count
     }
 }

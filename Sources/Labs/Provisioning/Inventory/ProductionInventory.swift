@@ -29,7 +29,7 @@ package struct ProductionInventory {
     package private(set) var unusableUsers: Set<String> = []
     /// Whether a host is reached in another way than by SSH, as a container is.
     private(set) var hasOtherConnections = false
-    let document: Node
+    var document: Node
 
     /// Reads what `ansible-inventory --list --yaml --export` has printed.
     package init(yaml: String, defaultUser: String? = nil) throws {

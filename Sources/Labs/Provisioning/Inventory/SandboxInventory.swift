@@ -25,7 +25,7 @@ struct SandboxInventory {
     private var placed: Set<String> = []
 
     /// The variables that say how production is reached; the sandbox's own SSH configuration takes their place.
-    private static var connection: Regex<Substring> {
+    static var connection: Regex<Substring> {
         /ansible_(?:ssh_)?(?:host|port|user|pass|password|private_key_file|args|common_args|extra_args)|ansible_(?:become|sudo)_pass(?:word)?/
     }
 

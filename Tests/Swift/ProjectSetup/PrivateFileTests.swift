@@ -1,0 +1,131 @@
+import DrillManifest
+import Foundation
+import ManifestLab
+import ProjectSetup
+import Testing
+
+/// No value from a file that git ignores or encrypts reaches a file that git would add.
+struct PrivateFileTests {
+    private static let copy = "drills/sandbox/inventory.yml"
+    private static let variables = """
+        smtp_password: MARKER-1
+        package: marker-2
+        accounts: [{name: MARKER-3, pin: 4711}]
+        tokens: {MARKER-4: admin}
+        gateway: 198.51.100.1
+        http_port: 8080
+        is_public: true
+
+        """
+    private static let play = """
+        - hosts: all
+          tasks:
+            - apt: {name: '{{ package }}'}
+            - get_url: {url: 'https://{{ smtp_password }}.example.org/a', dest: /a}
+
+        """
+
+    /// Without a command for the filter, git adds such a file as it is; only the attribute tells.
+    private func repository(_ files: [String: String], hiding path: String, by file: String) throws
+        -> UsersRepository
+    {
+        let line = file == ".gitignore" ? "/\(path)\n" : "/\(path) filter=git-crypt\n"
+        return try UsersRepository(
+            with: files.merging([file: line, "site.yml": Self.play]) { own, _ in own })
+    }
+
+    /// The files that git would add in clear, and that have a secret.
+    private func leaks(in repository: UsersRepository) throws -> [String] {
+        let tree = try WorkingTree(of: repository.path)
+        return try tree.paths.filter {
+            let text = try repository.text($0).lowercased()
+            return !tree.filtered.contains($0) && ["marker-", "pin: 4711"].contains(where: text.contains)
+        }
+    }
+
+    @Test func `an unlocked file gets stand-ins, and a plain one keeps its values`() async throws {
+        let secrets = "group_vars/all/secrets.yml"
+        let repository = try repository(
+            [secrets: Self.variables, "group_vars/all/plain.yml": "colour: blue\n"], hiding: secrets,
+            by: ".gitattributes")
+        let notes = try await repository.initialize().notes
+        #expect(try leaks(in: repository) == [])
+        let copy = try repository.text(Self.copy)
+        let lines = [
+            "smtp_password: stand-in-for-smtp_password", "name: stand-in-for-name", "colour: blue",
+            "gateway: 10.77.0.", "http_port: 8080", "is_public: true",
+        ]
+        #expect(lines.filter { !copy.contains($0) } == [], "\(copy)")
+        #expect(
+            notes.contains {
+                $0.contains(secrets) && $0.hasSuffix("accounts, package, smtp_password, tokens")
+            })
+        #expect(try await repository.profile().exposedVariables() == [])
+    }
+
+    @Test func `a clone that is locked uses the committed stand-ins`() async throws {
+        let secrets = "group_vars/all.yml"
+        let repository = try repository([secrets: Self.variables], hiding: secrets, by: ".gitattributes")
+        try await repository.initialize()
+        try repository.write("\0GITCRYPT\0abc", to: secrets)
+        let check = try await repository.check()
+        let findings = check.problems + check.unread + check.notes
+        #expect(!findings.contains { $0.contains(secrets) || $0.contains("has no value") }, "\(findings)")
+    }
+
+    @Test(arguments: [".gitignore", ".gitattributes"])
+    func `a private inventory still gives its hosts`(file: String) async throws {
+        let hosts = "[web]\nweb1 ansible_host=198.51.100.11 ansible_user=ann smtp_password=MARKER-1\n"
+        let repository = try repository(
+            ["hosts.ini": hosts + "[web:vars]\npackage=marker-2\n", "group_vars/web.yml": "colour: blue\n"],
+            hiding: "hosts.ini", by: file)
+        try await repository.initialize()
+        #expect(try leaks(in: repository) == [])
+        #expect(try repository.text(Self.copy).contains("colour: blue"))
+        let manifest = try repository.profile().manifest
+        #expect(manifest.machines.map(\.name) == ["web1"] && manifest.image.user == "ann")
+        #expect(try repository.text("drills/sandbox/profile.yml").contains("198.51.100.11"))
+        #expect(try await repository.profile().exposedVariables() == [])
+    }
+
+    @Test func `a play's own file of variables gets stand-ins`() async throws {
+        let play = Self.play.replacing("  tasks:", with: "  vars_files: [vars/secrets.yml]\n  tasks:")
+        let repository = try repository(
+            ["vars/secrets.yml": Self.variables, "site.yml": play], hiding: "vars/secrets.yml",
+            by: ".gitattributes")
+        try await repository.initialize()
+        #expect(try leaks(in: repository) == [])
+        #expect(try repository.text("drills/sandbox/stand-ins.yml").contains("smtp_password: stand-in-for-"))
+    }
+
+    @Test func `the lab gets no filtered variables, and charts are drafted without any filtered file`() throws
+    {
+        let files = ["web/secret ä.yaml", "roles/web/vars/secret.json", "vars/image.tar"]
+        let repository = try UsersRepository([
+            ".gitattributes": "secret* filter=crypt\n*.tar filter=lfs\n", files[0]: "a: b",
+            files[1]: #"{"a": "b"}"#,
+            files[2]: "layers",
+        ])
+        let tree = try WorkingTree(of: repository.path)
+        try tree.copy(to: "\(repository.path)/.git/lab")
+        try tree.withholdingAllFiltered.copy(to: "\(repository.path)/.git/draft")
+        #expect(try files.map { try repository.text(".git/lab/\($0)") } == ["a: b", "{}\n", "layers"])
+        #expect(try files.map { try repository.text(".git/draft/\($0)") } == ["", "{}\n", "layers"])
+    }
+
+    @Test func `validate finds a value that an older release has copied, until the copy is refreshed`()
+        async throws
+    {
+        let repository = try UsersRepository(with: ["group_vars/all.yml": "smtp_password: MARKER-1\n"])
+        try await repository.initialize()
+        try repository.write("group_vars/all.yml filter=git-crypt\n", to: ".gitattributes")
+        let problems = try await repository.check().problems
+        #expect(problems.count == 1 && !problems.joined().contains("MARKER"))
+        #expect(
+            problems.first?.contains(/^drills\S+inventory.yml:\d+: the value of smtp_password .*--refresh/)
+                == true)
+        _ = try await repository.project.refresh()
+        #expect(try await repository.check().problems == [])
+        #expect(try leaks(in: repository) == [])
+    }
+}
