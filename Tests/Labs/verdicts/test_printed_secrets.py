@@ -25,7 +25,7 @@ def test_no_object_of_the_pushed_evidence_has_a_secret(new_project, tmp_path):
     project.commit()
 
     printed = project.drillctl("gate", "--base", "base", "--run", "--verbose", **own)
-    assert "the evidence is committed to the branch drill-evidence" in printed
+    assert "1 passed, 0 failed" in printed and "is committed to the branch drill-evidence" in printed
     assert "DB_PASSWORD=[redacted:" in printed and not SECRET.search(printed.encode())
     project.drillctl("report", **own)
     for file in filter(Path.is_file, (project.folder / "evidence").rglob("*")):

@@ -1,2 +1,4 @@
 maxAgeDays: 40
 grants: []
+emptySectionMustFail: false
+checks: {sandbox: {ansible: []}}
