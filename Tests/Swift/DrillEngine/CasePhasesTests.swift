@@ -52,7 +52,9 @@ struct CasePhasesTests {
             scenario.rules.mayDiffer = ["box: unit cron.*"]
             scenario.rules.skipRestart = "It takes an hour."
         }
-        #expect(verdict.result == .passed && done == "backup backup")
+        // After a declared change of a setting, the clients must be asked, and a fake lab has none.
+        #expect(verdict.result == .unproven && done == "backup backup")
+        #expect(verdict.survey?.differences == [])
         #expect(verdict.survey?.declared == ["box: unit cron.service no longer runs"])
         #expect(
             verdict.notes?.contains("The machines were not restarted after the recovery: It takes an hour.")

@@ -95,6 +95,7 @@ drills:
           - name: Docker has applied the restart policy
             run: "docker inspect shop-db-1 --format='{{.RestartCount}}' | grep -x 1"
             on: node2
+            history: true
           - {run: "systemctl show pod@web-0 --property=ExecMainStatus | grep =137", on: node2, within: 10s}
       - name: a stopped unit
         inject: {use: unit.kill, target: node2, unit: etcd}

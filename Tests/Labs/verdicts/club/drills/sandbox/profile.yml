@@ -78,6 +78,11 @@ drills:
         inject: {use: machine.power-cut, target: db}
         confirm: {use: machine.unreachable, target: db}
         allowedLoss: [rows]
+        # The clients reach the other server, and the old primary follows it.
+        mayDiffer:
+          - "app: port 5432"
+          - "app: file /etc/nginx/nginx.conf"
+          - "db: file /var/lib/postgresql/*/main/postgresql.auto.conf"
   DiskDead:
     stepTimeout: 5m
     cases:
@@ -86,6 +91,12 @@ drills:
         inject: {use: machine.destroy, target: app}
         confirm: {use: machine.unreachable, target: app}
         allowedLoss: [notes, photos]
+        # The new machine gets a new SSH key. Borg's key is imported from /safe, and is not exported again.
+        mayDiffer:
+          - "app: file /root/.ssh/id_ed25519*"
+          - "nas: file /srv/borg/.ssh/authorized_keys"
+          - "app: file /root/borg-key"
+          - "app: folder /root/.config/borg/security"
   ReadOnly:
     cases:
       - name: by a setting
