@@ -149,7 +149,7 @@ let package = Package(
             } + ["Templates/style.css"]),
 
         module("Boundary", in: "Sandbox", ["Basics", "CCurl", "EmbeddedPython", subprocess, system]),
-        module("Machines", in: "Sandbox", ["Basics", "Boundary", "CCrypto", subprocess]),
+        module("Machines", in: "Sandbox", ["Basics", "Boundary", subprocess]),
         module(
             "ContainerProvider", in: "Sandbox", ["Boundary", "EmbeddedPython", "Machines"],
             embedding: ["image", "customize", "layer", "mirror", "packages", "user", "server", "offers"].map {
@@ -294,8 +294,10 @@ let package = Package(
                 "Basics", "DrillManifest", "Evidence", "Ledger", "Questions", "Runbooks", "Surveys",
                 subprocess, yams,
             ], exclude: ["Golden", "Recordings"]),
-        tests("DNSRules", ["Evidence"]),
-        tests("Gate", ["DrillManifest", "Evidence", "Runbooks", "StrictYAML"], exclude: ["Corpus", "Law"]),
+        tests("DNSRules", ["Basics", "Evidence"]),
+        tests(
+            "Gate", ["Basics", "DrillManifest", "Evidence", "Runbooks", "StrictYAML"],
+            exclude: ["Corpus", "Law"]),
         tests("Report", ["Evidence", subprocess, system], exclude: ["Fixtures"]),
         tests("Boundary", ["Runbooks", "wall-trial"], exclude: ["Traces", "Hostile/COUPLINGS.md"]),
         tests("Machines", ["Boundary", "ContainerProvider"]),

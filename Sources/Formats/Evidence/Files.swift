@@ -62,6 +62,19 @@ enum Files {
             .filter { isFolder($0) && !isLink($0) }
     }
 
+    /// The folders three levels below a folder, as a case's folder is, by their relative paths; links are skipped.
+    static func caseFolders(below root: String) -> [String] {
+        (0..<3).reduce([""]) { parents, level in
+            parents.flatMap { parent in
+                let visible = ((try? names(in: "\(root)/\(parent)")) ?? []).filter { !$0.hasPrefix(".") }
+                return visible.map { level == 0 ? $0 : "\(parent)/\($0)" }.filter { path in
+                    var status = stat()
+                    return lstat("\(root)/\(path)", &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
+                }
+            }
+        }
+    }
+
     /// The regular files below a folder, sorted by name; links are skipped, and an unreadable folder is an error.
     static func regularFiles(below folder: String) throws -> [String] {
         try names(in: folder).flatMap { name -> [String] in
@@ -81,6 +94,30 @@ enum Files {
         } catch {
             throw EvidenceError(.unreadable, "cannot inspect \(path): \(error.localizedDescription)")
         }
+    }
+
+    static func sha256(of path: String) throws -> String {
+        guard let digest = RunningDigest.of(file: path) else {
+            throw EvidenceError(.unreadable, "cannot read \(path): \(String(cString: strerror(errno)))")
+        }
+        return digest
+    }
+
+    /// The content of a regular file of at most `megabytes`.
+    static func data(of path: String, atMost megabytes: Int) throws -> Data {
+        func unreadable(_ reason: String) -> EvidenceError {
+            EvidenceError(.unreadable, "cannot read \(path): \(reason)")
+        }
+        var status = stat()
+        guard stat(path, &status) == 0 else { throw unreadable(String(cString: strerror(errno))) }
+        guard status.st_mode & S_IFMT == S_IFREG else { throw unreadable("it is not a regular file") }
+        guard status.st_size <= megabytes << 20 else {
+            throw unreadable("it is larger than the limit of \(megabytes) MB")
+        }
+        guard let data = FileManager.default.contents(atPath: path) else {
+            throw unreadable(String(cString: strerror(errno)))
+        }
+        return data
     }
 
     /// The names in a folder, sorted.

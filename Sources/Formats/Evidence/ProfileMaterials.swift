@@ -61,7 +61,8 @@ package struct ProfileMaterials: Sendable, Equatable {
             try stored[path] ?? SourceDigest.content(path, in: project)
         }
         let files = LabFiles(of: self, inProject: paths, links: links) { path in
-            (try? content(path)).map { String(decoding: $0, as: UTF8.self) }
+            stored[path].map { String(decoding: $0, as: UTF8.self) }
+                ?? LabFiles.text(ofFile: "\(project)/\(path)")
         }
         return Digests(
             plays: try SourceDigest.of(

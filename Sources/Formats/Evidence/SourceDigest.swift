@@ -24,7 +24,7 @@ package enum SourceDigest {
         return of(
             Dictionary(
                 uniqueKeysWithValues: try files.map {
-                    ($0, of(content: try stored[$0] ?? content($0, in: base)))
+                    ($0, try stored[$0]?.sha256 ?? Files.sha256(of: "\(base)/\($0)"))
                 }))
     }
 

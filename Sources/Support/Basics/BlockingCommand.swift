@@ -21,7 +21,11 @@ package struct BlockingCommand {
     }
 
     /// Runs the program in its own process group, so that Ctrl-C does not reach it, and returns status and output.
-    func capture(input: String?) throws -> (status: Int32, output: Data, errors: Data) {
+    ///
+    /// - Parameter consume: Gets the output in pieces, which is then not kept. If it returns false, the pipe is closed.
+    func capture(input: String?, consume: ((UnsafeRawBufferPointer) -> Bool)? = nil) throws
+        -> (status: Int32, output: Data, errors: Data)
+    {
         var readers = [Int32]()
         var given = [try Self.descriptor(reading: input)]
         defer { for descriptor in readers + given { close(descriptor) } }
@@ -34,7 +38,8 @@ package struct BlockingCommand {
         }
         let child = try spawn(streams: given, flags: POSIX_SPAWN_SETPGROUP)
         while let descriptor = given.popLast() { close(descriptor) }
-        let printed = try Self.drain(readers)
+        let printed = try Self.drain(readers, consume: consume)
+        while let descriptor = readers.popLast() { close(descriptor) }
         return (try Self.status(of: child), printed[0], printed[1])
     }
 
@@ -112,7 +117,9 @@ package struct BlockingCommand {
     }
 
     /// Reads several pipes to their ends at once, since the program blocks as soon as one of them is full.
-    private static func drain(_ readers: [Int32]) throws -> [Data] {
+    private static func drain(_ readers: [Int32], consume: ((UnsafeRawBufferPointer) -> Bool)?) throws
+        -> [Data]
+    {
         var pipes = readers.map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
         var printed = readers.map { _ in Data() }
         var buffer = [UInt8](repeating: 0, count: 65_536)
@@ -120,7 +127,12 @@ package struct BlockingCommand {
             _ = try retrying { poll(&pipes, nfds_t(readers.count), -1) }
             for index in pipes.indices where pipes[index].revents != 0 {
                 let count = try retrying { read(readers[index], &buffer, buffer.count) }
-                printed[index].append(buffer, count: count)
+                if index == 0, let consume {
+                    let wantsMore = buffer.withUnsafeBytes { consume(.init(rebasing: $0[..<count])) }
+                    guard wantsMore else { return printed }
+                } else {
+                    printed[index].append(buffer, count: count)
+                }
                 if count == 0 { pipes[index].fd = -1 }
             }
         }

@@ -29,16 +29,18 @@ package struct Git: Sendable {
     }
 
     /// Runs git, and returns what it prints.
+    ///
+    /// - Parameter consume: Gets the output in pieces, which is then not kept. If it returns false, git is stopped.
     package func data(
         _ arguments: [String], succeeding statuses: [Int32] = [0], input: String? = nil,
-        variables: [String: String] = [:]
+        variables: [String: String] = [:], consume: ((UnsafeRawBufferPointer) -> Bool)? = nil
     ) throws(Failure) -> Data {
         let fixed = ["LC_ALL": "C", "GIT_OPTIONAL_LOCKS": "0", "GIT_NO_REPLACE_OBJECTS": "1"]
         // Turn off fsmonitor, since a repository's configuration may name a program to run for it.
         let git = ["git", "-C", folder, "-c", "core.fsmonitor=false", "-c", "core.quotePath=true"]
         let (status, output, errors) = try Self.starting {
             try Self.command(git + arguments, variables: fixed.merging(variables) { $1 }).capture(
-                input: input)
+                input: input, consume: consume)
         }
         guard statuses.contains(status) else {
             let line = String(decoding: errors, as: UTF8.self).split(separator: "\n").first.map(String.init)

@@ -4,16 +4,29 @@ import Foundation
 package enum Glob {
     /// Whether a path matches a pattern; upper and lower case are different.
     package static func matches(_ pattern: String, _ path: String) -> Bool {
-        matches(pattern.split(separator: "/")[...], path.split(separator: "/")[...])
-    }
-
-    private static func matches(_ pattern: ArraySlice<Substring>, _ path: ArraySlice<Substring>) -> Bool {
-        guard let first = pattern.first else { return path.isEmpty }
-        if first == "**" {
-            let rest = pattern.dropFirst()
-            return rest.isEmpty ? !path.isEmpty : path.indices.contains { matches(rest, path[$0...]) }
+        var parts = pattern.split(separator: "/")
+        // At the end, `**` stands for at least one name.
+        if parts.last == "**" { parts.append("*") }
+        let names = path.split(separator: "/")
+        var part = 0
+        var name = 0
+        // Only the last `**` ever needs to take more folders, so the time cannot grow exponentially.
+        var retry: (part: Int, name: Int)?
+        while name < names.count {
+            if part < parts.count, parts[part] == "**" {
+                part += 1
+                retry = (part, name)
+            } else if part < parts.count, fnmatch(String(parts[part]), String(names[name]), 0) == 0 {
+                part += 1
+                name += 1
+            } else if let last = retry {
+                part = last.part
+                name = last.name + 1
+                retry = (part, name)
+            } else {
+                return false
+            }
         }
-        guard let name = path.first, fnmatch(String(first), String(name), 0) == 0 else { return false }
-        return matches(pattern.dropFirst(), path.dropFirst())
+        return part == parts.count
     }
 }

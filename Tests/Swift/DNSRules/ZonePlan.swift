@@ -27,6 +27,10 @@ struct ZonePlan {
 
     /// An empty line deletes its record.
     func review(_ edits: [String: String]) throws -> PlanReview {
+        rules.review(try TofuPlan(json: json(edits), name: "plan"))
+    }
+
+    func json(_ edits: [String: String]) throws -> Data {
         let type = provider == 5 ? "cloudflare_dns_record" : "cloudflare_record"
         let entries = before.merging(edits) { $1 }.sorted(by: <).map { name, line -> [String: Any] in
             let old = before[name]
@@ -38,10 +42,9 @@ struct ZonePlan {
             change["before_sensitive"] = ["content": old?.hasSuffix(" sensitive") == true]
             return ["address": "\(type).\(name)", "type": type, "change": change]
         }
-        let json = try JSONSerialization.data(withJSONObject: [
-            "format_version": "1.2", "resource_changes": entries + others,
-        ])
-        return rules.review(try TofuPlan(json: json, name: "plan"))
+        return try JSONSerialization.data(
+            withJSONObject: ["format_version": "1.2", "resource_changes": entries + others],
+            options: .sortedKeys)
     }
 
     private func attributes(_ line: String) -> [String: Any] {

@@ -93,14 +93,13 @@ import Testing
         try await one.sh(
             """
             git tag released origin/drill-evidence; cp ../key.pub .gate/keys/new.pub
-            echo '\(ShopSite.policy(controls: true))' >.gate/policy.yml
+            echo '\(ShopSite.policy())' >.gate/policy.yml
             git add --all; git commit -m m; git push origin HEAD:main; git merge --no-edit origin/limit-memory
             """)
         // Only time and a new version may outdate its verdict.
         let said = try await one.sh("drillctl gate || true")
         #expect(
             said.contains(/^accepted|is older than the|these changed: the version of drillctl/), "\(said)")
-        // The control that this needs is only in the released commit.
         try await one.promote()
         try await one.sh("git merge-base --is-ancestor released origin/drill-evidence; \(Laptop.ci)")
     }

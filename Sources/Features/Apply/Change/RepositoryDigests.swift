@@ -1,3 +1,4 @@
+import Basics
 import DrillManifest
 import Foundation
 import ManifestLab
@@ -16,11 +17,13 @@ extension ManifestProfile {
                 about[.type] as? FileAttributeType == .typeRegular, let size = about[.size] as? Int
             else { continue }
             let mayHaveWords = !wantedWords.isEmpty && size < 1 << 20
-            guard mayHaveWords || sizes.contains(size),
-                let content = FileManager.default.contents(atPath: file)
-            else { continue }
-            found.insert(String(content.sha256.prefix(16)))
-            guard mayHaveWords, let text = String(validating: content, as: UTF8.self) else { continue }
+            guard mayHaveWords || sizes.contains(size), let digest = RunningDigest.of(file: file) else {
+                continue
+            }
+            found.insert(String(digest.prefix(16)))
+            guard mayHaveWords, let text = try? String(contentsOfFile: file, encoding: .utf8) else {
+                continue
+            }
             words.formUnion(text.components(separatedBy: Self.betweenWords).filter { $0.utf8.count >= 8 })
         }
         // In YAML, a value may end with the bracket of its mapping.

@@ -9,6 +9,16 @@ package struct LabFiles {
     /// The folders beside a manifest that are for drills, fidelity gates and changes.
     static let drillFolders = ["faults", "gates", "changes"]
 
+    /// A larger file is only hashed, and is not searched for the names of other files.
+    package static let largestTextInMegabytes = 16
+
+    /// The text of a file of a working tree; nil if it cannot be read, or is too large.
+    package static func text(ofFile path: String) -> String? {
+        (try? Files.data(of: path, atMost: largestTextInMegabytes)).map {
+            String(decoding: $0, as: UTF8.self)
+        }
+    }
+
     let materials: ProfileMaterials
     /// The manifest; nil if there is none that can be read.
     package let manifest: YAMLNode?

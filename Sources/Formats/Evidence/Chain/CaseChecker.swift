@@ -1,4 +1,5 @@
 import Foundation
+import Synchronization
 
 /// Checks the files of cases against their entries in the chain.
 struct CaseChecker: Sendable {
@@ -14,6 +15,32 @@ struct CaseChecker: Sendable {
     ///
     /// It is a failure only if an entry cannot be read.
     func check(_ pair: CasePairing.Pair) -> Result<TrailCase, TrailProblem> {
+        guard let end = pair.ended?.sha256 else { return judge(pair) }
+        if let known = Self.sound.withLock({ $0[end] }), hasSameFiles(as: known) {
+            return .success(
+                TrailCase(
+                    statement: known.statement, verdict: known.verdict, run: known.run, signer: pair.signer,
+                    isTrusted: pair.signer.map(keys.contains) ?? false, problems: []))
+        }
+        let result = judge(pair)
+        if case .success(let one) = result, one.problems.isEmpty { Self.sound.withLock { $0[end] = one } }
+        return result
+    }
+
+    /// The cases in which this process has found nothing wrong, by the hash of their last entry.
+    ///
+    /// `gate --run` checks the same cases several times. The entry names all that a case is judged by, so it is enough to
+    /// hash its files again.
+    private static let sound = Mutex<[String: TrailCase]>([:])
+
+    private func hasSameFiles(as known: TrailCase) -> Bool {
+        let files = CaseFiles(root: root, path: known.entry.folder)
+        return (known.statement.predicate.configuration + known.entry.files).allSatisfy { file in
+            file.digest["sha256"] == (try? files.sha256(of: file.name))
+        }
+    }
+
+    private func judge(_ pair: CasePairing.Pair) -> Result<TrailCase, TrailProblem> {
         let began: Statement
         let ended: Statement?
         do throws(TrailProblem) {
@@ -26,7 +53,9 @@ struct CaseChecker: Sendable {
         let entry = statement.predicate.recoveryDrill
         var reader = CaseReader(statement, root: root)
         let found = reader.read(hasEnded: ended != nil)
-        var problems = reader.complaints.map { TrailProblem(folder: entry.folder, $0) }
+        var problems = reader.complaints.map {
+            TrailProblem(folder: entry.folder, file: reader.damagedFiles[$0], $0)
+        }
         if let ended, !began.isOfSameCase(as: ended) {
             problems.insert(
                 TrailProblem(
@@ -59,13 +88,11 @@ struct CaseChecker: Sendable {
 
     /// One note about the case folders that no entry of the chain names; empty if there are none.
     func strays(besides known: Set<String>) -> [String] {
-        func folders(_ folder: URL) -> [URL] { (try? Files.folders(in: folder)) ?? [] }
-        let strays = folders(root).flatMap(folders).flatMap(folders).filter { folder in
-            FileManager.default.fileExists(atPath: folder.appending(path: CaseFiles.verdict).path)
-                && !known.contains(CaseFiles(folder: folder, root: root).path)
+        let strays = Files.caseFolders(below: root.path).filter { path in
+            !known.contains(path)
+                && FileManager.default.fileExists(atPath: "\(root.path)/\(path)/\(CaseFiles.verdict)")
         }
-        guard let first = strays.first else { return [] }
-        let path = CaseFiles(folder: first, root: root).path
+        guard let path = strays.first else { return [] }
         let others = strays.count > 1 ? " and \(strays.count - 1) more are" : " is"
         return ["\(path)\(others) in no entry of the chain, so its contents cannot be verified"]
     }

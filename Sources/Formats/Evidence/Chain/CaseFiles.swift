@@ -11,6 +11,8 @@ package struct CaseFiles {
     /// The name of the run's record, in the run's folder.
     package static let run = "run.json"
 
+    static let largestInMegabytes = 256
+
     /// The evidence folder.
     let root: URL
     /// The case's folder below it: run, suite and case.
@@ -38,7 +40,7 @@ package struct CaseFiles {
 
     /// The run's `run.json` and its digest.
     func run() throws -> Statement.Resource {
-        Statement.Resource(name: runPath, sha256: try data(runPath).sha256)
+        Statement.Resource(name: runPath, sha256: try sha256(of: runPath))
     }
 
     /// Those of the case's files that exist, with their digests.
@@ -48,17 +50,14 @@ package struct CaseFiles {
             .map {
                 // The last lines of a client that was killed may not be on disk yet.
                 Files.sync(root.appending(path: $0))
-                return Statement.Resource(name: $0, sha256: try data($0).sha256)
+                return Statement.Resource(name: $0, sha256: try sha256(of: $0))
             }
     }
 
     /// The content of a file below the evidence folder.
     func data(_ path: String) throws -> Data {
-        let file = root.appending(path: path)
-        do {
-            return try Data(contentsOf: file, options: .alwaysMapped)
-        } catch {
-            throw EvidenceError(.unreadable, "cannot read \(file.path): \(error.localizedDescription)")
-        }
+        try Files.data(of: "\(root.path)/\(path)", atMost: Self.largestInMegabytes)
     }
+
+    func sha256(of path: String) throws -> String { try Files.sha256(of: "\(root.path)/\(path)") }
 }

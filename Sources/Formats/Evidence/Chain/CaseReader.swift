@@ -5,6 +5,8 @@ struct CaseReader {
     let statement: Statement
     let files: CaseFiles
     private(set) var complaints: [String] = []
+    /// The file that a complaint is about, for those that are about a missing or changed file.
+    private(set) var damagedFiles: [String: String] = [:]
 
     init(_ statement: Statement, root: URL) {
         self.statement = statement
@@ -51,17 +53,16 @@ struct CaseReader {
 
     /// The content of a file, if it has the digest that the entry states.
     private mutating func content(_ file: Statement.Resource) -> Data? {
+        var complaint = "\(file.name) has changed since its chain entry was written"
         do {
             let data = try files.data(file.name)
-            guard file.digest == ["sha256": data.sha256] else {
-                complaints.append("\(file.name) has changed since its chain entry was written")
-                return nil
-            }
-            return data
+            if file.digest == ["sha256": data.sha256] { return data }
         } catch {
-            complaints.append("\(error)")
-            return nil
+            complaint = "\(error)"
         }
+        complaints.append(complaint)
+        damagedFiles[complaint] = file.name
+        return nil
     }
 
     private mutating func decoded<Value: Decodable>(_ type: Value.Type, _ data: Data, _ name: String)

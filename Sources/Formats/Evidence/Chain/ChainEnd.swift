@@ -45,7 +45,7 @@ struct ChainEnd {
             throw EvidenceError(
                 .brokenChain,
                 "the last line of \(path) is not an entry of an evidence chain: 'drillctl verify' "
-                    + "shows what is wrong; move the evidence folder away to begin a new one")
+                    + "shows what is wrong, and how to go on")
         }
         return ChainLink(
             trail: last.link.trail, index: last.link.index + 1, previous: last.sha256, cutBytes: cut)

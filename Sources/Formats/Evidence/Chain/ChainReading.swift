@@ -1,4 +1,6 @@
+import Basics
 import Foundation
+import Synchronization
 
 /// A whole log, parsed and checked: each line, and that each entry follows the one before.
 struct ChainReading: Sendable {
@@ -12,20 +14,45 @@ struct ChainReading: Sendable {
     let tornBytes: Int
     /// What is wrong, in the order of the lines.
     let problems: [TrailProblem]
-    private let hashes: [String]
+    /// SHA-256 of each whole line.
+    let hashes: [String]
 
     /// Reads a log.
     ///
     /// - Throws: ``EvidenceError`` with code `noTrail` if there is none.
     init(contentsOf file: URL) throws {
-        do {
-            self.init(try Data(contentsOf: file, options: .alwaysMapped))
-        } catch CocoaError.fileReadNoSuchFile, CocoaError.fileNoSuchFile {
+        guard FileManager.default.fileExists(atPath: file.path) else {
             throw EvidenceError(
                 .noTrail,
                 "there is no \(file.path): no drill has run yet, or this is not an evidence folder")
+        }
+        let data = try Self.data(of: file)
+        let digest = data.sha256
+        self = Self.recent.withLock { $0.first { $0.digest == digest }?.reading } ?? ChainReading(data)
+        let reading = self
+        Self.recent.withLock { $0 = [(digest, reading)] + $0.filter { $0.digest != digest }.prefix(1) }
+    }
+
+    /// The last two logs that were read, since `gate --run` reads those of the verdicts and the controls several times.
+    private static let recent = Mutex<[(digest: String, reading: ChainReading)]>([])
+
+    private static func data(of file: URL) throws -> Data {
+        let (megabytes, mostLines) = EvidenceTrail.largestChain
+        do {
+            let data = try Files.data(of: file.path, atMost: megabytes)
+            // The lines are counted in pieces, since a list of them all could be larger than the file.
+            var lines = 0
+            for start in stride(from: 0, to: data.count, by: 1 << 20) {
+                lines += Self.lines(of: data[start...].prefix(1 << 20)).lines.count
+                guard lines <= mostLines else {
+                    throw EvidenceError(
+                        .unreadable, "\(file.path) has more than the limit of \(mostLines) lines")
+                }
+            }
+            return data
         } catch {
-            throw EvidenceError(.unreadable, "cannot read \(file.path): \(error.localizedDescription)")
+            let advice = TrailRepair(root: file.deletingLastPathComponent()).newChain
+            throw EvidenceError(.unreadable, "\(error); \(advice)")
         }
     }
 
@@ -86,16 +113,7 @@ struct ChainReading: Sendable {
 
     /// The byte ranges of the whole lines without their line feeds, and the number of bytes after the last one.
     static func lines(of data: Data) -> (lines: [Range<Int>], torn: Int) {
-        data.withUnsafeBytes { bytes in
-            var lines: [Range<Int>] = []
-            var start = 0
-            while start < bytes.count, let base = bytes.baseAddress,
-                let end = memchr(base + start, Int32(UInt8(ascii: "\n")), bytes.count - start)
-            {
-                lines.append(start..<base.distance(to: UnsafeRawPointer(end)))
-                start = lines[lines.count - 1].upperBound + 1
-            }
-            return (lines, bytes.count - start)
-        }
+        let (ranges, rest) = data.withUnsafeBytes { $0.lines }
+        return (ranges, rest)
     }
 }

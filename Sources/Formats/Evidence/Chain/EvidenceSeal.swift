@@ -26,6 +26,13 @@ package struct EvidenceSeal: Codable, Sendable {
 
     /// Reads a signed line; nil if the line is not a seal, or if its signature does not match.
     package static func read(_ line: String) -> (seal: EvidenceSeal, signer: PublicKey)? {
+        known(line, verify)
+    }
+
+    /// The branch has a seal for each commit, and one command reads it several times.
+    private static let known = Memo<(seal: EvidenceSeal, signer: PublicKey)?>()
+
+    private static func verify(_ line: String) -> (seal: EvidenceSeal, signer: PublicKey)? {
         guard let envelope = Envelope(line: Data(line.utf8)), envelope.payloadType == payloadType,
             let signer = envelope.signatures.first?.signer(of: envelope.payload, type: payloadType),
             let seal = try? EvidenceJSON.decoder.decode(EvidenceSeal.self, from: envelope.payload)
@@ -43,8 +50,8 @@ package struct EvidenceSeal: Codable, Sendable {
 extension EvidenceStore {
     /// The hash of each whole line of the chain, unverified; the chain continues a head if the head's hash is among them.
     package var entryHashes: Set<String> {
-        let chain = (try? Data(contentsOf: root.appending(path: ChainLog.name))) ?? Data()
-        return Set(ChainReading.lines(of: chain).lines.map { chain.subdata(in: $0).sha256 })
+        let chain = try? ChainReading(contentsOf: root.appending(path: ChainLog.name))
+        return Set(chain?.hashes ?? [])
     }
 
     /// Whether a case has ever begun here.

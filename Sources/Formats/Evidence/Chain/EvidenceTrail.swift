@@ -6,6 +6,8 @@ package import Foundation
 /// judges each case again from its journals, and compares the result with the verdict. ``limits`` says what the check
 /// cannot exclude.
 package struct EvidenceTrail: Sendable {
+    package static let largestChain = (megabytes: 512, lines: 200_000)
+
     /// The cases, in the order in which they began.
     package let cases: [TrailCase]
     /// Lines of the chain.
@@ -14,6 +16,8 @@ package struct EvidenceTrail: Sendable {
     package let head: ChainHead?
     /// Everything that is wrong, in the chain's order; empty for a trail that verifies.
     package let problems: [TrailProblem]
+    /// The ways to go on, if the chain or a file is damaged.
+    package let repairs: [String]
     /// What is not wrong but worth knowing: a torn end, a case that was cut off, folders that no entry names.
     package let notes: [String]
     /// How many entries each key signed; unsigned entries are not counted.
@@ -66,6 +70,11 @@ package struct EvidenceTrail: Sendable {
         self.problems =
             reading.problems + Self.problems(of: reading, against: head, trusting: keys) + pairing.problems
             + problems
+        let isChainDamaged = !(reading.problems + pairing.problems).isEmpty
+        repairs =
+            isChainDamaged || !problems.isEmpty
+            ? TrailRepair(root: root).steps(
+                restoring: problems.compactMap(\.file), isChainDamaged: isChainDamaged) : []
         notes = Self.notes(reading) + files.strays(besides: pairing.folders)
         entries = reading.entries.count
         self.head = ChainHead(reading)

@@ -4,10 +4,13 @@ package struct TrailProblem: Error, Equatable, CustomStringConvertible {
     package var line: Int?
     /// The case's folder below the evidence folder; nil when it is not about one case.
     package var folder: String?
+    /// The file that differs from its entry, below the evidence folder; nil for any other problem.
+    var file: String?
     /// What is wrong.
     package var words: String
 
-    init(line: Int? = nil, folder: String? = nil, _ words: String) {
+    init(line: Int? = nil, folder: String? = nil, file: String? = nil, _ words: String) {
+        self.file = file
         self.line = line
         self.folder = folder
         self.words = words

@@ -61,15 +61,21 @@ extension Verdict {
 extension EvidenceStore {
     /// Why this evidence must not leave this computer, and what to do; nil if no case in it may quote a backup.
     package var backupOutputProblem: String? {
-        let cases = [self, mutations].flatMap { store in
-            ((try? store.runs()) ?? []).flatMap { run in (try? store.verdicts(run: run).cases) ?? [] }
+        let folders = [root.path, mutations.root.path].flatMap { root in
+            Files.caseFolders(below: root).map { "\(root)/\($0)" }
         }
-        let quoting = cases.first { one in
-            one.verdict.backups != nil && one.verdict.quotesBackup(in: one.folder)
+        let quoting = folders.first { folder in
+            // Few verdicts have backups, and searching for the key is much quicker than decoding them all.
+            let data = try? Files.data(
+                of: "\(folder)/\(CaseFiles.verdict)", atMost: CaseFiles.largestInMegabytes)
+            guard let data, data.range(of: Data(#""backups""#.utf8)) != nil,
+                let verdict = try? EvidenceJSON.decoder.decode(Verdict.self, from: data)
+            else { return false }
+            return verdict.backups != nil && verdict.quotesBackup(in: URL(filePath: folder))
         }
         guard let quoting else { return nil }
         return
-            "\(quoting.folder.path) may quote your real backup, since an older drillctl has stored its output; "
+            "\(quoting) may quote your real backup, since an older drillctl has stored its output; "
             + "move \(root.path) out of the repository, keep it private, and run that case again (see drillctl's CHANGELOG.md)"
     }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// What the SPF record of a name allows, with all that it includes from its own zone.
 struct SPFPolicy {
     /// A network, or a term that only a name server could turn into addresses.
@@ -31,17 +33,19 @@ struct SPFPolicy {
 
     /// The senders that an earlier policy allows, and this one does not.
     func dropped(from earlier: SPFPolicy) -> [Sender] {
-        let newlyDenied = denied.filter { !earlier.denied.contains($0) }
-        return earlier.senders.filter { old in
-            !senders.contains { $0.covers(old) } || newlyDenied.contains(where: old.covers)
+        let newlyDenied = Set(denied).subtracting(earlier.denied)
+        let allowed = Set(senders)
+        return earlier.senders.distinct.filter { old in
+            let isAllowed = allowed.contains(old) || allowed.contains { $0.covers(old) }
+            return !isAllowed || newlyDenied.contains(where: old.covers)
         }
     }
 
     private mutating func read(_ name: String, allowing: Bool) {
         for record in zone.answer(for: name).spf {
             sources.append(record)
-            // The bound ends a loop of includes.
-            for term in SPFRecord(record.value ?? "").terms where lookups <= 10 * Self.mostLookups {
+            // The bound ends a loop of includes. More than `mostLookups` is a fault already.
+            for term in SPFRecord(record.value ?? "").terms where lookups <= 3 * Self.mostLookups {
                 follow(term, of: name, allowing: allowing && term.allows)
             }
         }

@@ -1,3 +1,5 @@
+import Basics
+
 /// The list of servers that may send a domain's mail (RFC 7208, 12).
 struct SPFRecord {
     /// One mechanism, or the modifier `redirect`.
@@ -22,7 +24,12 @@ struct SPFRecord {
     /// Each of these makes mail servers reject the whole record.
     private(set) var problems: [RecordProblem] = []
 
-    init(_ text: String) {
+    /// One record may be included by many others.
+    private static let known = Memo<SPFRecord>()
+
+    init(_ text: String) { self = Self.known(text) { SPFRecord(parsing: $0) } }
+
+    private init(parsing text: String) {
         let words = text.lowercased().split(separator: " ").map(String.init)
         if words.first != "v=spf1" || text.hasPrefix(" ") {
             problems.append(RecordProblem("it does not begin with `v=spf1` and a space"))
@@ -45,7 +52,9 @@ struct SPFRecord {
     }
 
     /// Whether a text was meant as an SPF record, even if it is not valid.
-    static func isMeant(by text: String) -> Bool { text.prefixMatch(of: /(?i)\W*v=spf1/) != nil }
+    static func isMeant(by text: String) -> Bool { text.prefixMatch(of: start) != nil }
+
+    private nonisolated(unsafe) static let start = /(?i)\W*v=spf1/
 
     /// Whether a word is a valid but unknown modifier, which mail servers ignore.
     private static func isUnknownModifier(_ word: String) -> Bool {

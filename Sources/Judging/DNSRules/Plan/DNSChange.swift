@@ -29,7 +29,7 @@ package enum MailRole: String, Sendable, Encodable {
         guard let record = change.attributes(moment) else { return nil }
         let type = record[.type]?.uppercased()
         let labels = (record[.name] ?? "").asDomain.split(separator: ".")
-        let text = ZoneRecord.joined(change.content(moment) ?? "")
+        var text: String { ZoneRecord.joined(change.content(moment) ?? "") }
         if type == "MX" {
             self = .mx
         } else if labels.contains("_domainkey") {

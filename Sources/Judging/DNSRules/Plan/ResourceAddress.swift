@@ -12,14 +12,17 @@ struct ResourceAddress: Sendable {
     let text: String
     let steps: [Step]
 
+    /// A literal would be compiled again for each address.
+    private nonisolated(unsafe) static let step =
+        /([^.\[\]\s",]+)(?:\[(?:"((?:[^"\\]|\\.)*)"|([^\[\]"]+))\])?(?:\.(?!$)|$)/.matchingSemantics(
+            .unicodeScalar)
+
     /// Splits an address, whose keys may contain dots and brackets; nil if the text is not an address.
     init?(_ text: String) {
-        let step = /([^.\[\]\s",]+)(?:\[(?:"((?:[^"\\]|\\.)*)"|([^\[\]"]+))\])?(?:\.(?!$)|$)/
-            .matchingSemantics(.unicodeScalar)
         var steps: [Step] = []
         var rest = text[...]
         repeat {
-            guard let match = rest.prefixMatch(of: step) else { return nil }
+            guard let match = rest.prefixMatch(of: Self.step) else { return nil }
             steps.append(Step(name: String(match.1), key: (match.2 ?? match.3).map(String.init)))
             rest = rest[match.range.upperBound...]
         } while !rest.isEmpty

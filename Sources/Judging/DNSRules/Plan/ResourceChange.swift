@@ -26,7 +26,7 @@ package struct ResourceChange: Sendable {
 
     init(_ entry: Entry, in plan: String) throws {
         guard let address = ResourceAddress(entry.address),
-            let previousAddress = ResourceAddress(entry.previousAddress ?? entry.address)
+            let previousAddress = entry.previousAddress.map(ResourceAddress.init) ?? address
         else { throw DrillError("\(plan) has a resource whose address cannot be read") }
         let change = entry.change
         let action: PlannedAction =

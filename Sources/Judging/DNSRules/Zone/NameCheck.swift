@@ -5,6 +5,8 @@ struct NameCheck {
     private let zone: Zone
     private var records: [ZoneRecord] { zone[name] }
 
+    private nonisolated(unsafe) static let noHost = /[\s:",]|\.\.|^[0-9.]*$/
+
     init(of name: String, in zone: Zone) {
         self.name = name
         self.zone = zone
@@ -57,10 +59,12 @@ struct NameCheck {
 
     private mutating func check(target: String, exists: Bool, for topic: ZoneIssue.Topic) {
         let answer = zone.answer(for: target)
-        if topic != .spf, target.contains(/[\s:",]|\.\.|^[0-9.]*$/) {
+        if topic != .spf, target.contains(Self.noHost) {
             add(topic, "its target is not a host's name", target)
         } else if answer.isLoop {
-            add(topic, "its target leads into a loop of aliases", target)
+            add(
+                topic, "its target leads into a loop, or through more than \(Zone.mostAliases) aliases",
+                target)
         } else if !exists, !answer.isOpen {
             let problem = RecordProblem("its target is in this zone, but the plan has no such record", target)
             faults.append(ZoneIssue(topic: topic, name: name, problem: problem, missingTarget: target))
@@ -88,7 +92,7 @@ struct NameCheck {
         if texts.count > 1 {
             add(.spf, "it has more than one SPF record, so mail servers accept none of them")
         }
-        for record in texts.map(SPFRecord.init) {
+        for record in texts.map(SPFRecord.init(_:)) {
             add(.spf, record.problems)
             for term in record.terms { check(term) }
         }

@@ -11,6 +11,7 @@ struct Zone: Sendable {
         var records: [ZoneRecord] = []
         /// Whether the rest of the answer is in another zone, or unknown until apply.
         var isOpen = false
+        /// Whether the aliases lead into a loop, or are more than a resolver follows.
         var isLoop = false
 
         var addresses: [ZoneRecord] { records.filter(\.isAddress) }
@@ -18,6 +19,9 @@ struct Zone: Sendable {
         /// The aliases and address records that lead to the name's addresses.
         var route: [ZoneRecord] { aliases + addresses }
     }
+
+    /// Resolvers give up at about this many aliases in a row.
+    static let mostAliases = 16
 
     let domain: String?
     private var byName: [String: [ZoneRecord]] = [:]
@@ -59,7 +63,9 @@ struct Zone: Sendable {
             let isHidden = answer.aliases.contains(where: \.isFlattened)
             answer.records += found.filter { isHidden ? $0.isAddress : !$0.isAlias }
             guard let alias = found.first(where: \.isAlias) else { return answer }
-            answer.isLoop = answer.aliases.contains { $0.address == alias.address }
+            answer.isLoop =
+                answer.aliases.count == Self.mostAliases
+                || answer.aliases.contains { $0.address == alias.address }
             guard !answer.isLoop else { return answer }
             answer.aliases.append(alias)
             answer.name = alias.value ?? "(unknown)"

@@ -10,6 +10,7 @@ struct ZoneRecord: Sendable {
     /// An address, a host's name, or a text without its quotes; nil if it is unknown until apply.
     let value: String?
     let priority: Int?
+    let isSPF: Bool
     let isProxied: Bool
     /// Whether Cloudflare answers with addresses, although this is a CNAME.
     let isFlattened: Bool
@@ -30,6 +31,7 @@ struct ZoneRecord: Sendable {
         self.type = type
         let content = attributes[.target] ?? change.content(moment)
         value = type == "TXT" ? content.map(Self.joined) : content == "@" ? domain ?? "@" : content?.asDomain
+        isSPF = (type == "TXT" ? value : nil).map(SPFRecord.isMeant) == true
         priority = attributes[.priority].flatMap { Int($0) }
         isProxied = attributes.isOn(.proxied)
         isFlattened = flattensAll || isProxied || attributes.isOn(.flattenCNAME) || name == domain ?? "@"
@@ -39,7 +41,6 @@ struct ZoneRecord: Sendable {
 
     var isAddress: Bool { type == "A" || type == "AAAA" }
     var isAlias: Bool { type == "CNAME" }
-    var isSPF: Bool { type == "TXT" && value.map(SPFRecord.isMeant) == true }
     var isAtDMARC: Bool { name.split(separator: ".").first == "_dmarc" }
 
     /// Whether its name is that of a DKIM key; `_domainkey` and `_adsp._domainkey` have older policies.
@@ -62,6 +63,7 @@ struct ZoneRecord: Sendable {
     ///
     /// Quotes that do not pair up stay in the text, and so make a mail record invalid.
     static func joined(_ content: String) -> String {
+        guard content.contains("\"") || content.allSatisfy(\.isWhitespace) else { return content }
         let part = /"((?:[^"\\]|\\.)*)"/
         guard content.replacing(part, with: "").allSatisfy(\.isWhitespace) else { return content }
         return content.matches(of: part).map(\.1).joined().replacing(/\\([0-9]{3}|.)/) { escape in

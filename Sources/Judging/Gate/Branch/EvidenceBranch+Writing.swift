@@ -13,7 +13,6 @@ extension EvidenceBranch {
         _ store: EvidenceStore, signedBy key: SigningKey, trusting keys: Set<PublicKey>,
         screen: ([URL]) throws -> Void
     ) throws -> Bool {
-        if let problem = store.backupOutputProblem { throw GateError(problem) }
         let chains = Self.chains(in: store)
         let recordsAtStart = chains.map(\.store.entryHashes)
         let (paths, heads) = try Self.verify(chains, of: store)
@@ -21,6 +20,7 @@ extension EvidenceBranch {
         let earlierCommits = seals(ofFolderWith: heads, by: keys)
         let isCommitted = earlierCommits.contains { $0.heads == heads }
         guard !heads.isEmpty, !isCommitted else { return false }
+        if let problem = store.backupOutputProblem { throw GateError(problem) }
         let newPaths = try pathsNotCommitted(paths, by: earlierCommits.first)
         try screen(newPaths.map { store.root.appending(path: $0) })
 
@@ -87,7 +87,9 @@ extension EvidenceBranch {
         for chain in chains {
             let trail = try EvidenceTrail(verifying: chain.store.root)
             if let problem = trail.problems.first {
-                throw GateError("\(store.root.path) does not verify, so it is not committed: \(problem)")
+                let parts =
+                    ["\(store.root.path) does not verify, so it is not committed: \(problem)"] + trail.repairs
+                throw GateError(parts.joined(separator: "; "))
             }
             paths += trail.files.map { chain.folder + $0 }
             if let head = trail.head { heads.append(head) }

@@ -116,11 +116,27 @@ struct EvidenceBranch {
     func unpack(_ seal: EvidenceSeal, into folder: URL) throws {
         // A misleading path, such as one with `..`, is skipped, because it could lead out of the folder.
         let files = try repository.regularFiles(at: seal.tree).filter { PathProblem.of($0.path) == nil }
-        for (file, content) in zip(files, try repository.blobs(files.map(\.id))) {
-            let copy = folder.appending(path: file.path)
+        for parent in Set(files.map(\.path.parent)) {
             try FileManager.default.createDirectory(
-                at: copy.deletingLastPathComponent(), withIntermediateDirectories: true)
-            try content.write(to: copy)
+                atPath: "\(folder.path)/\(parent)", withIntermediateDirectories: true)
         }
+        var failure: String?
+        // A file that is too large is left out, and the check of the copy then names it.
+        let largest = EvidenceTrail.largestChain.megabytes << 20
+        try repository.readBlobs(files.map(\.id), largestKept: largest) { index, blob in
+            let path = "\(folder.path)/\(files[index].path)"
+            guard let content = blob.content, !Self.write(content, to: path) else { return }
+            failure = "cannot write \(path): \(String(cString: strerror(errno)))"
+        }
+        if let failure { throw GateError(failure) }
+    }
+
+    /// `Data.write` waits for the disk, which takes most of a minute for the files of a thousand runs.
+    private static func write(_ content: Data, to path: String) -> Bool {
+        guard let file = fopen(path, "we") else { return false }
+        let count = content.withUnsafeBytes { bytes in
+            bytes.baseAddress.map { fwrite($0, 1, bytes.count, file) } ?? 0
+        }
+        return fclose(file) == 0 && count == content.count
     }
 }

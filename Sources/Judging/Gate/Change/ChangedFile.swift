@@ -6,7 +6,7 @@ struct ChangedFile: Sendable, Equatable {
     var oldMode: String?
     /// The file's mode after the change; nil if the file is deleted or the diff does not state the mode.
     var newMode: String?
-    /// Whether the diff hides the file's content, because the file is binary or in Git LFS.
+    /// Whether the diff hides the file's content, because the file is binary, very large or in Git LFS.
     var isContentHidden = false
     /// The removed lines, without the minus.
     var removed: [String] = []
@@ -18,6 +18,8 @@ struct ChangedFile: Sendable, Equatable {
     var removedAt: [Int] = []
     /// The line numbers of the added lines in the new file, counted from 1.
     var addedAt: [Int] = []
+    /// The line numbers of the unchanged lines in the new file, counted from 1.
+    var unchangedAt: [Int] = []
 
     var isDeleted = false
     var isNew = false

@@ -1,7 +1,9 @@
+import Basics
+import Evidence
 import Runbooks
 
 /// The result of matching a change against the rules.
-struct Classification: Sendable, Equatable {
+struct Classification: Sendable {
     /// A change class that a file touches, with the reason.
     struct Touch: Sendable, Hashable {
         let changeClass: ChangeClass
@@ -9,7 +11,7 @@ struct Classification: Sendable, Equatable {
         let why: String
     }
 
-    private typealias CompiledRule = (rule: Rules.Rule, expression: Regex<AnyRegexOutput>?)
+    private typealias CompiledRule = (rule: Rules.Rule, search: ContentSearch?)
 
     /// The classes that each file touches, in the order of the files and rules.
     private(set) var touches: [Touch] = []
@@ -19,15 +21,29 @@ struct Classification: Sendable, Equatable {
     private(set) var pathsToApprove: [String] = []
     /// For each changed path, the profiles that own it; empty for a file that all profiles share.
     private var owners: [String: Set<String>] = [:]
+    /// The lines in `rules.yml` of the rules whose search has exceeded its limit.
+    private var stoppedRules: Set<Int> = []
 
     /// An edit that `drillctl map update` has written needs no drill, so it is ignored.
     init(of change: ChangeDiff, by configuration: GateConfiguration) {
+        self.init(of: change, by: configuration.rules.rules, of: configuration)
+    }
+
+    /// Finds only ``pathsToApprove``, which few of the rules need to be searched for.
+    static func pathsToApprove(in change: ChangeDiff, by configuration: GateConfiguration) -> [String] {
+        let rules = configuration.rules.rules.filter(\.needsApproval)
+        return Classification(of: change, by: rules, of: configuration).pathsToApprove
+    }
+
+    private init(of change: ChangeDiff, by rules: [Rules.Rule], of configuration: GateConfiguration) {
         // The expressions are compiled here, so that they are not compiled again for each file.
-        let rules = configuration.rules.rules.map { (rule: $0, expression: $0.expression) }
+        let compiled = rules.map { (rule: $0, search: $0.content.flatMap(ContentSearch.init)) }
         for file in change.files where !configuration.map.isWrittenByDrills(file) {
             owners[file.path] = configuration.owners(of: file.path)
-            classify(file, by: rules, of: configuration)
+            classify(file, by: compiled, of: configuration)
         }
+        touches = touches.distinct
+        pathsToApprove = pathsToApprove.distinct
     }
 
     var classes: Set<ChangeClass> { Set(touches.map(\.changeClass)) }
@@ -54,12 +70,12 @@ struct Classification: Sendable, Equatable {
             return
         }
         let rulesForPath = rules.filter { $0.rule.matches(path: path) }
-        let matchingRules = Self.rules(rulesForPath, matchingContentOf: file)
+        let matchingRules = rulesForPath.filter { matches($0, contentOf: file) }.map(\.rule)
         addClasses(of: path, from: matchingRules, under: configuration)
 
         let needsApproval =
             matchingRules.contains(where: \.needsApproval) || configuration.judgesChanges(path)
-        if needsApproval, !pathsToApprove.contains(path) { pathsToApprove.append(path) }
+        if needsApproval { pathsToApprove.append(path) }
 
         if let problem = file.modeProblem {
             problems.append("\(path) \(problem)")
@@ -85,15 +101,32 @@ struct Classification: Sendable, Equatable {
     private mutating func refuseIfUnsearchable(_ file: ChangedFile, by rulesForPath: [CompiledRule]) {
         let hasContentRule = rulesForPath.contains { $0.rule.content != nil }
         guard hasContentRule, file.isContentHidden, !file.isDeleted else { return }
-        problems.append("the diff does not show the contents of \(file.path), so it may be of any class")
+        problems.append(
+            "the diff does not show the contents of \(file.path), so it may be of any class; the gate cannot search a "
+                + "file that is binary, in LFS, or larger than \(LabFiles.largestTextInMegabytes) MB")
         addTouches(of: ChangeClass.allCases, path: file.path, why: "cannot be seen")
     }
 
-    private static func rules(_ rules: [CompiledRule], matchingContentOf file: ChangedFile) -> [Rules.Rule] {
-        let matching = rules.filter { rule, expression in
-            rule.content == nil || file.contains(expression, includingUnchangedLines: rule.readsWholeFile)
+    /// A rule whose search was stopped counts as matching, and the change is refused.
+    ///
+    /// It is no error, because the change that corrects the rule must still get the digest for its approval.
+    private mutating func matches(_ compiled: CompiledRule, contentOf file: ChangedFile) -> Bool {
+        let rule = compiled.rule
+        guard let search = compiled.search, !stoppedRules.contains(rule.line) else { return true }
+        var parts = [(file.removed, file.removedAt), (file.added, file.addedAt)]
+        if rule.readsWholeFile { parts.append((file.unchanged, file.unchangedAt)) }
+        for (lines, numbers) in parts {
+            let result = search.search(lines, numbered: numbers)
+            if case .exceeded(let line) = result {
+                stoppedRules.insert(rule.line)
+                problems.append(
+                    "\(GateConfiguration.rulesFile):\(rule.line): this rule's `content` has exceeded its limit at "
+                        + "\(file.path):\(line) (\(ContentSearch.limit)); simplify it, and avoid a repetition inside "
+                        + "another, such as `(a+)+`")
+            }
+            if result != .notFound { return true }
         }
-        return matching.map(\.rule)
+        return false
     }
 
     private static func declareHarmless(_ rules: [Rules.Rule]) -> Bool {
@@ -102,18 +135,7 @@ struct Classification: Sendable, Equatable {
     }
 
     private mutating func addTouches(of classes: [ChangeClass], path: String, why: String) {
-        for changeClass in classes {
-            let touch = Touch(changeClass: changeClass, path: path, why: why)
-            if !touches.contains(touch) { touches.append(touch) }
-        }
-    }
-}
-
-extension ChangedFile {
-    fileprivate func contains(_ expression: Regex<AnyRegexOutput>?, includingUnchangedLines: Bool) -> Bool {
-        guard let expression else { return false }
-        let lines = removed + added + (includingUnchangedLines ? unchanged : [])
-        return lines.contains { $0.contains(expression) }
+        touches += classes.map { Touch(changeClass: $0, path: path, why: why) }
     }
 }
 

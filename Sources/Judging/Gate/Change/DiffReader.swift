@@ -1,3 +1,5 @@
+import Basics
+
 /// Reads the output of `git diff --no-renames`.
 ///
 /// It counts the lines of each hunk, so that a file's content cannot be mistaken for the header of another file.
@@ -8,10 +10,14 @@ struct DiffReader {
 
     init(_ text: String) {
         // The text is split by bytes. Swift treats "\r\n" as one Character, so splitting at "\n" would miss it.
-        var lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-            .map(Substring.init)
-        if lines.last?.isEmpty == true { lines.removeLast() }
-        self.lines = lines
+        var text = text
+        lines = text.withUTF8 { bytes in
+            let (whole, rest) = UnsafeRawBufferPointer(bytes).lines
+            let ranges = rest == 0 ? whole : whole + [bytes.count - rest..<bytes.count]
+            return ranges.map {
+                String(decoding: UnsafeBufferPointer(rebasing: bytes[$0]), as: UTF8.self)[...]
+            }
+        }
     }
 
     private var line: Substring? { next < lines.count ? lines[next] : nil }
@@ -20,6 +26,11 @@ struct DiffReader {
         GateError(
             "the diff is not understood at line \(next + 1): \(what); it must be what git diff --no-renames prints"
         )
+    }
+
+    /// Reads a path, and adds the line to an error.
+    private func naming(_ read: () throws(GateError) -> String) throws(GateError) -> String {
+        do { return try read() } catch { throw notUnderstood(error.description) }
     }
 
     mutating func files() throws(GateError) -> [ChangedFile] {
@@ -32,7 +43,7 @@ struct DiffReader {
         guard let bothPaths = take("diff --git ") else { throw notUnderstood("expected a file header") }
         var file = ChangedFile(path: "")
         let (oldPath, newPath) = try readHeader(into: &file)
-        file.path = try QuotedPath.parseRepeated(bothPaths)
+        file.path = try naming { () throws(GateError) in try QuotedPath.parseRepeated(bothPaths) }
         let pathsInHeader = [oldPath, newPath].compactMap(\.self)
         guard pathsInHeader.allSatisfy({ $0 == file.path }) else {
             throw notUnderstood("two names for one file")
@@ -103,7 +114,7 @@ struct DiffReader {
         // Git appends a tab to a name that contains spaces.
         let text = text.last == "\t" ? text.dropLast() : text
         if text == "/dev/null" { return nil }
-        let name = try QuotedPath.parse(text)
+        let name = try naming { () throws(GateError) in try QuotedPath.parse(text) }
         guard name.hasPrefix(prefix) else { throw notUnderstood("a name without \(prefix)") }
         return String(name.dropFirst(2))
     }
@@ -141,7 +152,7 @@ struct DiffReader {
         case " " where old.hasLines && new.hasLines:
             file.unchanged.append(text)
             old.advance()
-            new.advance()
+            file.unchangedAt.append(new.advance())
         case "\\": break  // This is git's note "\ No newline at end of file".
         default: throw notUnderstood("a line that does not belong to its hunk")
         }

@@ -4,7 +4,7 @@ enum QuotedPath {
         guard text.first == "\"" else { return String(text) }
         let (path, rest) = try quoted(text)
         guard rest.isEmpty else {
-            throw GateError("the diff is not understood: \(text.prefix(60)) is not a path")
+            throw GateError("\(text.prefix(60)) is not a path")
         }
         return path
     }
@@ -13,7 +13,7 @@ enum QuotedPath {
     static func parseRepeated(_ text: Substring) throws(GateError) -> String {
         let isQuoted = text.first == "\""
         guard let path = isQuoted ? try repeatedQuotedPath(in: text) : repeatedPlainPath(in: text) else {
-            throw GateError("the diff is not understood: \(text.prefix(120)) names two files")
+            throw GateError("\(text.prefix(120)) names two files")
         }
         return path
     }
@@ -48,7 +48,7 @@ enum QuotedPath {
 
     /// Reads the quoted path at the beginning of a text; returns it with the rest of the text.
     private static func quoted(_ text: Substring) throws(GateError) -> (path: String, rest: Substring) {
-        let notAPath = GateError("the diff is not understood: \(text.prefix(60)) is not a path")
+        let notAPath = GateError("\(text.prefix(60)) is not a path")
         let bytes = Array(text.utf8)
         var path: [UInt8] = []
         var index = 1  // The opening quote is skipped.

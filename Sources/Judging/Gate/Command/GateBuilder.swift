@@ -39,8 +39,9 @@ struct GateBuilder {
         let rowMaterials = try RowMaterials(in: project, at: head, profileMaterials: profileMaterials)
         var gate = PromotionGate(
             configuration: configuration,
-            verdicts: readVerdicts(from: evidence, rowMaterials: rowMaterials),
+            verdicts: readVerdicts(from: evidence, rowMaterials: rowMaterials, current: profileMaterials),
             evidenceProblems: evidence.problems,
+            evidenceRepairs: evidence.repairs,
             undrilledSections: try undrilledSections(),
             refusedWorkflows: try refusedWorkflows(),
             requiresSignature: requiresSignature,
@@ -63,9 +64,11 @@ struct GateBuilder {
     }
 
     /// Returns the verdicts in the verified evidence, the oldest first.
-    private func readVerdicts(from evidence: Trails, rowMaterials: RowMaterials) -> [ProvenVerdict] {
+    private func readVerdicts(
+        from evidence: Trails, rowMaterials: RowMaterials, current: [String: [Material: String]]
+    ) -> [ProvenVerdict] {
         let sectionDigests = rowMaterials.sectionDigestsByCRLFDigest(of: configuration.map.rows)
-        var reader = VerdictReader(in: lab, sectionDigestsByCRLFDigest: sectionDigests)
+        var reader = VerdictReader(in: lab, current: current, sectionDigestsByCRLFDigest: sectionDigests)
         return evidence.cases.map { reader.read($0) }
     }
 

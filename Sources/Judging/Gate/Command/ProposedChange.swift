@@ -25,8 +25,8 @@ struct ProposedChange {
         let (base, head) = try readConfigurations(of: lab)
         let diff = try readDiff(of: lab.changed, clone: head.clone)
         let pathsToApprove =
-            Classification(of: diff, by: base).pathsToApprove
-            + Classification(of: diff, by: head).pathsToApprove
+            Classification.pathsToApprove(in: diff, by: base)
+            + Classification.pathsToApprove(in: diff, by: head)
         let keysOfBase = try lab.project.repository.trustedKeys(at: lab.project.base)
         let decidedDigests = request.decided?.split(separator: ",").map(String.init) ?? []
         return ProposedChange(

@@ -104,7 +104,7 @@ package struct Shortfall {
 
     /// Lists the gate's objections that drilling cannot fix, such as a missing approval.
     private static func decisionObstacles(in promotion: Promotion) -> [String] {
-        var obstacles = promotion.decision.reasons
+        var obstacles = promotion.decision.reasons + promotion.decision.repairs
         let ofCases = [Obstacle.Remedy.restoreControls, .correction, .productionFacts].flatMap { remedy in
             messages(in: promotion.decision, withRemedy: remedy)
         }

@@ -19,6 +19,8 @@ struct Rules: Sendable {
         let readsWholeFile: Bool
         /// A short explanation, which the gate prints beside each matching file.
         let why: String
+        /// The rule's line in its file.
+        let line: Int
 
         /// Whether the rule says `harmless: true`; every other rule has at least one class.
         var isHarmless: Bool { classes.isEmpty }
@@ -36,6 +38,7 @@ struct Rules: Sendable {
             // The key `why` must be present, but its value may be empty.
             let hasWhyKey = try node.entries().contains { $0.key == "why" }
             guard hasWhyKey else { throw node.error("the key `why` is missing") }
+            line = node.line
             why = try fields["why"]?.string() ?? ""
             try validate(node, contentNode: fields["content"], harmless: harmless)
         }
@@ -48,18 +51,9 @@ struct Rules: Sendable {
             }
             if !harmless, classes.isEmpty { throw node.error("a rule needs `classes`, or `harmless: true`") }
             if readsWholeFile, content == nil { throw node.error("a rule with `wholeFile` needs `content`") }
-            if let content, let contentNode, expression == nil {
+            if let content, let contentNode, ContentSearch(content) == nil {
                 throw contentNode.error("`\(content)` is not a valid regular expression")
             }
-        }
-
-        /// ``content`` as a compiled expression; nil if there is none.
-        ///
-        /// The expression uses simple word boundaries, so that `\bvault\b` matches in `vault.example`. By Unicode's
-        /// rules, which are Swift's default, `vault.example` is a single word.
-        var expression: Regex<AnyRegexOutput>? {
-            guard let content, let expression = try? Regex(content) else { return nil }
-            return expression.wordBoundaryKind(.simple)
         }
 
         func matches(path: String) -> Bool { paths.contains { Glob.matches($0, path) } }

@@ -13,6 +13,8 @@ struct Decision: Sendable {
     let drills: [RequiredRun]
     /// Hints that suggest more checks for the policy; the hints do not affect the decision.
     var notes: [String] = []
+    /// The ways to go on, if damaged evidence is among the ``reasons``.
+    var repairs: [String] = []
 
     var isAccepted: Bool { reasons.isEmpty && drills.allSatisfy(\.missing.isEmpty) }
 

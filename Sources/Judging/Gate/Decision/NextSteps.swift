@@ -13,6 +13,8 @@ enum NextSteps {
         for decision: Decision, under configuration: GateConfiguration, digest: String?,
         outcomeDigest: String? = nil, base: String = "BASE"
     ) -> [String] {
+        // Until the evidence is repaired, it is unknown what else is missing.
+        guard decision.repairs.isEmpty else { return decision.repairs }
         var lines = commands(for: decision, under: configuration, base: base)
         if !lines.isEmpty { lines.append("or add --run to `drillctl gate`, which does all of that") }
         if !decision.drills(needing: [.correction]).isEmpty {

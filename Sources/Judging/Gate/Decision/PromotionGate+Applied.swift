@@ -177,7 +177,7 @@ extension PromotionGate {
         var reasons: [String] = []
         for check in checks {
             let classesWithoutOtherTest = classesCoveredOnly(by: check, among: checks)
-            let pathsWithoutEffect = unappliedPaths(of: check)
+            let pathsWithoutEffect = Set(unappliedPaths(of: check))
             for touch in touches where classesWithoutOtherTest.contains(touch.changeClass) {
                 guard pathsWithoutEffect.contains(touch.path) else { continue }
                 reasons.append(

@@ -11,6 +11,8 @@ struct PromotionGate: Sendable {
     let verdicts: [ProvenVerdict]
     /// The errors from verifying the evidence; if there is any, the gate refuses every change that needs evidence.
     var evidenceProblems: [String] = []
+    /// The ways to go on with damaged evidence.
+    var evidenceRepairs: [String] = []
     /// One message for each runbook section that has no drill, in the runbooks that the change edits.
     var undrilledSections: [String] = []
     /// One message for each workflow that may change production before a merge.
@@ -63,7 +65,8 @@ struct PromotionGate: Sendable {
         return Decision(
             fileCount: change.files.count, touches: classification.touches, asked: asked.sorted(),
             reasons: reasons, pathsToApprove: allPathsToApprove,
-            drills: checks + drills + restoringDrills(after: checks, besides: drills), notes: notes)
+            drills: checks + drills + restoringDrills(after: checks, besides: drills), notes: notes,
+            repairs: classes.isEmpty ? [] : evidenceRepairs)
     }
 
     private func missingApproval(of paths: [String]) -> [String] {

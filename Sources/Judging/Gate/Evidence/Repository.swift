@@ -12,8 +12,10 @@ struct Repository {
         var files: [String: [Git.File]] = [:]
         /// The blob id of each file, by commit and then by path.
         var ids: [String: [String: String]] = [:]
-        /// The content of each blob, by its id.
-        var blobs: [String: Data] = [:]
+        /// The blobs that were read for their content, by their ids.
+        var blobs: [String: BlobReader.Blob] = [:]
+        /// The SHA-256 of each blob that was hashed, by its id.
+        var digests: [String: String] = [:]
     }
 
     /// The repository's top folder.
@@ -90,27 +92,26 @@ struct Repository {
         let yamlFiles = try regularFiles(at: commit).filter { file in
             file.path.hasSuffix(".yml") || file.path.hasSuffix(".yaml")
         }
-        let ids = yamlFiles.map(\.id).filter { cache.blobs[$0] == nil }
-        guard !ids.isEmpty else { return }
-        for (id, content) in zip(ids, try blobs(ids)) { cache.blobs[id] = content }
+        try load(yamlFiles.map(\.id))
     }
 
-    /// Returns the contents of the blobs with these ids, in the same order.
-    func blobs(_ ids: [String]) throws(GateError) -> [Data] {
-        let input = ids.map { "\($0)\n" }.joined()
-        var rest = try Self.git(["cat-file", "--batch=%(objectsize)"], in: path, input: input)
-        var contents: [Data] = []
-        for id in ids {
-            // For each blob, git prints the size, a line feed, the content and another line feed.
-            let header = rest.prefix { $0 != UInt8(ascii: "\n") }
-            guard let size = Int(String(decoding: header, as: UTF8.self)) else {
-                throw GateError("\(path) lacks the object \(id); fetch it")
-            }
-            rest = rest.dropFirst(header.count + 1)
-            contents.append(Data(rest.prefix(size)))
-            rest = rest.dropFirst(size + 1)
+    private func load(_ ids: [String]) throws(GateError) {
+        let new = ids.distinct.filter { cache.blobs[$0] == nil }
+        try readBlobs(new, largestKept: LabFiles.largestTextInMegabytes << 20) { [cache] index, blob in
+            cache.blobs[new[index]] = blob
+            cache.digests[new[index]] = blob.sha256
         }
-        return contents
+    }
+
+    /// The SHA-256 of those of some files that a commit has, by their paths.
+    func digests(of files: [String], at commit: String) throws(GateError) -> [String: String] {
+        _ = try self.files(at: commit)  // This fills `cache.ids`.
+        let ids = cache.ids[commit] ?? [:]
+        let new = files.compactMap { ids[$0] }.distinct.filter { cache.digests[$0] == nil }
+        try readBlobs(new, largestKept: 0) { [cache] index, blob in cache.digests[new[index]] = blob.sha256 }
+        return files.reduce(into: [:]) { digests, file in
+            digests[file] = ids[file].flatMap { cache.digests[$0] }
+        }
     }
 
     /// The text of a file at a commit; nil if there is no such file.
@@ -123,8 +124,11 @@ struct Repository {
         _ = try files(at: commit)  // This fills `cache.ids`.
         let pathWithoutDots = file.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
         guard let id = cache.ids[commit]?[pathWithoutDots] else { return nil }
-        if cache.blobs[id] == nil { cache.blobs[id] = try git("cat-file", "blob", id) }
-        return cache.blobs[id]
+        try load([id])
+        guard let content = cache.blobs[id]?.content else {
+            throw GateError("\(file) is larger than the limit of \(LabFiles.largestTextInMegabytes) MB")
+        }
+        return content
     }
 
     /// The paths of the files and folders directly in a folder at a commit.
@@ -133,25 +137,10 @@ struct Repository {
         return listing.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// Returns the diff between two commits, regardless of the user's git settings.
-    ///
-    /// A rename appears as a deletion and an addition, so that the diff shows the whole file. An edited file also
-    /// appears in full, because rules with `wholeFile` read its unchanged lines.
-    func change(from base: String, to head: String) throws(GateError) -> ChangeDiff {
-        let diff = try git(
-            "diff", "--no-ext-diff", "--no-textconv", "--no-color", "--no-renames", "--full-index",
-            "--src-prefix=a/", "--dst-prefix=b/", "--ignore-submodules=none", "--unified=100000000", base,
-            head, "--")
-        return try ChangeDiff(diff: String(decoding: diff, as: UTF8.self))
-    }
-
     /// The digest of these files at a commit, which identifies the exact contents that a person approves.
     func digest(of files: [String], at commit: String) throws(GateError) -> String {
-        var digests: [String: String] = [:]
-        for file in files {
-            digests[file] = try contents(file, at: commit).map { SourceDigest.of(content: $0) } ?? "deleted"
-        }
-        return SourceDigest.of(digests)
+        let present = try digests(of: files, at: commit)
+        return SourceDigest.of(Dictionary(files.map { ($0, present[$0] ?? "deleted") }) { first, _ in first })
     }
 
     func git(_ arguments: String...) throws(GateError) -> Data {

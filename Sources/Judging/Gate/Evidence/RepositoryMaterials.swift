@@ -86,8 +86,6 @@ extension Repository {
     private func digests(at commit: String, where isWanted: (String) -> Bool) throws(GateError)
         -> [String: String]
     {
-        let wanted = try regularFiles(at: commit).filter { isWanted($0.path) }
-        let digests = try blobs(wanted.map(\.id)).map(SourceDigest.of(content:))
-        return Dictionary(zip(wanted.map(\.path), digests)) { _, last in last }
+        try digests(of: regularFiles(at: commit).map(\.path).filter(isWanted), at: commit)
     }
 }

@@ -6,6 +6,7 @@ struct Trails {
     private struct Trail {
         var cases: [TrailCase] = []
         var problems: [String] = []
+        var repairs: [String] = []
 
         /// Verifies the chain of records in an evidence folder; a folder without a chain gives no cases.
         init(_ store: EvidenceStore, trusting keys: Set<PublicKey>, against head: ChainHead?)
@@ -14,7 +15,9 @@ struct Trails {
             do {
                 let trail = try EvidenceTrail(verifying: store.root, against: head, trusting: keys)
                 cases = trail.cases
-                problems = trail.problems.map(\.description)
+                // After one missing line, every later line is a problem too.
+                problems = trail.problems.prefix(10).map(\.description)
+                repairs = trail.repairs
             } catch let error as EvidenceError where error.code == .noTrail {
                 // An empty folder is normal. But if a record was here earlier, the evidence has been lost.
                 if head != nil { problems = [Trails.noEvidence] }
@@ -30,6 +33,8 @@ struct Trails {
     private let keys: Set<PublicKey>
     private var trails: [(store: EvidenceStore, cases: [TrailCase])] = []
     private(set) var problems: [String] = []
+    /// The ways to go on with the damaged folders of this machine.
+    private(set) var repairs: [String] = []
 
     /// Verifies each evidence folder of a source.
     ///
@@ -46,6 +51,7 @@ struct Trails {
             let trail = try Trail(store, trusting: keys, against: mustHaveHead ? head : nil)
             trails.append((store, trail.cases))
             problems += trail.problems.map { source.messagePrefix(for: store) + $0 }
+            if !source.isCopy(store) { repairs += trail.repairs }
         }
     }
 

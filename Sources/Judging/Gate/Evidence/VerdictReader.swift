@@ -7,13 +7,19 @@ import Foundation
 /// from git. That is done only if the commit is in the change's history, because CI may not have other commits.
 struct VerdictReader {
     private let lab: LabRepositories
+    /// The digests of each profile after the change.
+    private let current: [String: [Material: String]]
     private let sectionDigestsByCRLFDigest: [String: String]
     /// The keys of both caches are a commit and a profile.
     private var cachedMaterials: [String: [Material: String]?] = [:]
     private var cachedLabDigests: [String: String?] = [:]
 
-    init(in lab: LabRepositories, sectionDigestsByCRLFDigest: [String: String]) {
+    init(
+        in lab: LabRepositories, current: [String: [Material: String]],
+        sectionDigestsByCRLFDigest: [String: String]
+    ) {
         self.lab = lab
+        self.current = current
         self.sectionDigestsByCRLFDigest = sectionDigestsByCRLFDigest
     }
 
@@ -23,7 +29,13 @@ struct VerdictReader {
         proven.clones = recorded?.clones ?? [:]
         proven.materials = materials(of: trailCase, readAs: proven)
         if let base = trailCase.verdict.base {
-            proven.appliedTo = labDigest(at: base, of: proven.profile) ?? recorded?.builtFrom
+            // Asking git about the base of every old change would take minutes, and such a verdict cannot count.
+            let now = current[proven.profile]
+            let isOfThisChange = [Material.plays, .clones].allSatisfy { proven.materials?[$0] == now?[$0] }
+            let mayMatter =
+                isOfThisChange || proven.changeCase.afterDrill != nil || recorded?.builtFrom == nil
+            proven.appliedTo =
+                (mayMatter ? labDigest(at: base, of: proven.profile) : nil) ?? recorded?.builtFrom
         }
         return proven
     }

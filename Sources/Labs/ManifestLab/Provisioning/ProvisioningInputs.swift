@@ -62,7 +62,7 @@ package struct ProvisioningInputs {
         }
         return LabFiles(
             of: materials, manifest: manifest.document, paths: paths.filter { links[$0] == nil }, links: links
-        ) { HostFiles.text("\(top)/\($0)") }
+        ) { LabFiles.text(ofFile: "\(top)/\($0)") }
     }
 
     private mutating func add(folder: String) {

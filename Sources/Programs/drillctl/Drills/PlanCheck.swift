@@ -115,10 +115,11 @@ struct PlanCheck: ParsableCommand {
         return rules
     }
 
-    /// Reads to the end, so that the file may be a pipe.
+    /// Reads until the end or just past the limit, so that the file may be a pipe.
     private func read() throws -> Data {
-        if file == "-" { return try FileHandle.standardInput.readToEnd() ?? Data() }
-        guard let data = try? FileHandle(forReadingAtPath: file).map({ try $0.readToEnd() ?? Data() }) else {
+        let handle = file == "-" ? FileHandle.standardInput : FileHandle(forReadingAtPath: file)
+        guard let data = try? handle.map({ try $0.read(upToCount: TofuPlan.largestSize + 1) ?? Data() })
+        else {
             let exists = FileManager.default.fileExists(atPath: file)
             throw DrillError("\(file) \(exists ? "cannot be read as a file" : "does not exist")")
         }

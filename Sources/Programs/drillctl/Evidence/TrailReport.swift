@@ -31,6 +31,7 @@ struct TrailReport {
         lines += trail.notes.map { "note: \($0)" }
         lines += trail.limits.map { "not excluded: \($0)" }
         lines += complaints.map { "wrong: \($0)" }
+        lines += trail.repairs.map { "next: \($0)" }
         lines.append(isVerified ? "verified" : "not verified")
         return lines.joined(separator: "\n") + "\n"
     }
@@ -54,7 +55,8 @@ struct TrailReport {
         }
         let fields = Fields(
             verified: isVerified, entries: trail.entries, signed: signed, trusted: trusted, head: trail.head,
-            cases: cases, notes: trail.notes, notExcluded: trail.limits, wrong: complaints)
+            cases: cases, notes: trail.notes, notExcluded: trail.limits, wrong: complaints,
+            next: trail.repairs.isEmpty ? nil : trail.repairs)
         return try EvidenceJSON.text(fields)
     }
 
@@ -82,5 +84,7 @@ struct TrailReport {
         var notes: [String]
         var notExcluded: [String]
         var wrong: [String]
+        /// Absent unless a file is damaged.
+        var next: [String]?
     }
 }

@@ -40,7 +40,11 @@ def label(item: Object, namespace: str) -> str:
 def digest_of_files(application: Application) -> str:
     places = application.rendered.places
     files = sorted(file for place in places for file in [place, *place.rglob("*")] if file.is_file())
-    return hashlib.sha256(b"".join(file.read_bytes() for file in files if file.suffix != ".md")).hexdigest()
+    digest = hashlib.sha256()
+    for file in (file for file in files if file.suffix != ".md"):
+        with file.open("rb") as content:
+            hashlib.file_digest(content, lambda: digest)
+    return digest.hexdigest()
 
 
 def applications(top: Path, settings: Object) -> list[Application]:
