@@ -130,9 +130,7 @@ def gated(empty, tmp_path_factory, monkeypatch):
     (gate / "keys").mkdir(parents=True, exist_ok=True)
     shutil.copy(home / "recovery-drills/key.pub", gate / "keys")
     (gate / "rules.yml").write_text("rules: [{paths: ['**'], classes: [gitops], why: all is applied}]\n")
-    (gate / "policy.yml").write_text(
-        "{maxAgeDays: 40, emptySectionMustFail: false}"
-    )
+    (gate / "policy.yml").write_text("{maxAgeDays: 40, emptySectionMustFail: false}")
     empty.commit()
     empty.git("branch", "base")
     empty.git("init", "--quiet", "--bare", home / "server")
