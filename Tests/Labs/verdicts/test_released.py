@@ -5,7 +5,6 @@ import yaml
 
 from Tests.Support.released import PROJECTS, Shop
 
-
 #: In bad-night-shop, this drill deletes data and has no section. So it cannot pass.
 WITHOUT_SECTION = "RedisHasLostItsData"
 
