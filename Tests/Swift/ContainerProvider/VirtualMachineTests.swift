@@ -53,7 +53,8 @@ struct VirtualMachineTests {
     /// Besides its network card, a machine has only one channel to the outside, on which its agent answers requests.
     @Test func rootFindsNoOtherChannel() async throws {
         try await TinyLab.with(provider: VirtualMachines()) { _, one, _ in
-            #expect(try await one.shell("ls /dev/virtio-ports") == "org.qemu.guest_agent.0")
+            let ports = try await one.shell("ls /dev/virtio-ports")
+            #expect(ports == "org.qemu.guest_agent.0")
             // These are the numbers of a network card, a disk, that channel and a source of randomness.
             #expect(
                 try await one.shell("sort /sys/bus/virtio/devices/*/device | xargs")
