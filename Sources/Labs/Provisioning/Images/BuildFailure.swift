@@ -30,9 +30,11 @@ package struct BuildFailure: Error, Explained, CustomStringConvertible {
         }
         let what = step.map { "`\($0.text.shortened(to: 80))` fails" } ?? "it cannot be built"
         lacksDownload = !downloads.isEmpty
+        // A long reason loses its last facts, so the hosts come before the output, whose length is Buildah's choice.
         explanation = Explanation(
-            ["the image \(name) does not build", "\(place): \(what)"] + own.suffix(Self.quotedLines + 1)
-                + downloads.suffix(Self.quotedLines).map { "the sandbox \($0)" },
+            ["the image \(name) does not build", "\(place): \(what)"]
+                + downloads.suffix(Self.quotedLines).map { "the sandbox \($0)" }
+                + own.suffix(Self.quotedLines + 1),
             next:
                 "\(lacksDownload ? "Let the build reach that host" : "Correct the source"). All its output is in \(log)."
         )
