@@ -10,7 +10,7 @@ import Testing
         try await TinyLab.with { sandbox, _, _ in
             let own = try await BoundaryProof.prove(sandbox.namespace).checks
             let checks = try await sandbox.proveMachines()
-            #expect(checks.count == 12)
+            #expect(checks.count == 13)
             for check in own + checks { #expect(check.ok, "\(check.check): \(check.seen)") }
         }
     }
