@@ -251,11 +251,21 @@ struct BackupCheck {
         let savedBefore = part.saved.intersection(kept.data.ids)
         let unsavedCount = countNoLongerSaved(among: savedBefore)
         guard unsavedCount > 0, let job = before.jobs(of: part).first else { return nil }
-        guard !mayHaveLookedSavedByChance(part) else { return nil }
+        guard !mayHaveLookedSavedByChance(part), !isStillSavedUnwatched(part, by: job) else { return nil }
         let words = "no longer saved, since \(job.name) \(reasonForNotSaving(job))"
         if unsavedCount == savedBefore.count { return Gap(what: part.label, words: words) }
         let share = "\(unsavedCount.withCommas) of \(savedBefore.count.counting("file"))"
         return Gap(what: part.label, words: "\(share) are \(words)")
+    }
+
+    /// Whether the same job still reads the server of a database that the lab can no longer watch, and still leaves a copy.
+    ///
+    /// After a failover, the lab counts the reads of the new primary, while the job dumps the old one, now a standby.
+    private func isStillSavedUnwatched(_ part: SavedData.Part, by job: SavedData.Job) -> Bool {
+        guard let now = after.parts.first(where: { $0.label == part.label }), !now.isWatched else {
+            return false
+        }
+        return now.likelyJob == job.id && !hasChanged(job) && successor(of: job)?.leavesCopy == true
     }
 
     /// The lab records a file as backed up if any program reads it while a scheduled job runs.
