@@ -28,10 +28,10 @@ def test_the_readme_shows_the_real_drill():
     assert textwrap.indent(example, "    ") in (TESTS.parent / "Drills/VaultSeal.swift").read_text()
 
 
-def test_generated_documentation_shows_only_the_supported_api():
+def test_only_the_supported_api_is_public():
     table = (TESTS.parent / "docs/reference/running.md").read_text().partition("## The supported API")[2]
     supported = set(re.findall(r"`(\w+)`", "".join(re.findall(r"(?m)^\|[^|]*", table))))
     sources = "".join(file.read_text() for file in (TESTS.parent / "Sources").rglob("*.swift"))
     kinds = "struct|class|enum|actor|protocol|typealias|func|let|var"
-    shown = re.findall(rf"(?m)(?<!visibility: internal\)\n)^public (?:\S+ )*?(?:{kinds}) (\w+)", sources)
+    shown = re.findall(rf"(?m)^public (?:\S+ )*?(?:{kinds}) (\w+)", sources)
     assert set(shown) == supported
