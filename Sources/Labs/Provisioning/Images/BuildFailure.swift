@@ -30,11 +30,11 @@ package struct BuildFailure: Error, Explained, CustomStringConvertible {
         }
         let what = step.map { "`\($0.text.shortened(to: 80))` fails" } ?? "it cannot be built"
         lacksDownload = !downloads.isEmpty
-        // A long reason loses its last facts, so the hosts come before the output, whose length is Buildah's choice.
+        // A long reason loses its last facts, and Buildah's error about a host must not push out the advice on that host.
+        let quoted = own.suffix(Self.quotedLines + 1).map { downloads.isEmpty ? $0 : $0.shortened(to: 120) }
         explanation = Explanation(
-            ["the image \(name) does not build", "\(place): \(what)"]
-                + downloads.suffix(Self.quotedLines).map { "the sandbox \($0)" }
-                + own.suffix(Self.quotedLines + 1),
+            ["the image \(name) does not build", "\(place): \(what)"] + quoted
+                + downloads.suffix(Self.quotedLines).map { "the sandbox \($0)" },
             next:
                 "\(lacksDownload ? "Let the build reach that host" : "Correct the source"). All its output is in \(log)."
         )
