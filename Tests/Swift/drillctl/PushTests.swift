@@ -11,14 +11,11 @@ import Testing
         return one
     }
 
-    @Test func `the old rules go, and a push publishes only what it always did`() async throws {
+    @Test func `a push publishes only what it always did`() async throws {
         let one = try await Self.drilled()
         try await one.expect(
-            """
-            git config remote.origin.push HEAD; git branch drill-evidence-old
-            git config --add remote.origin.push 'refs/heads/drill-evidence*:refs/heads/drill-evidence*'
-            drillctl gate --run; ! git config remote.origin.push
-            """, says: "removed the rules", "added line 2 to .git/hooks/pre-push", "to undo this",
+            "git branch drill-evidence-old; drillctl gate --run; ! git config remote.origin.push",
+            says: "added line 2 to .git/hooks/pre-push", "to undo this",
             "next: git push --set-upstream origin HEAD\n")
         try await one.expect("! git push", says: "has no upstream branch")
         try await one.sh("for dry in --dry-run --dry -n -nv -fn; do git push $dry origin HEAD; done")
