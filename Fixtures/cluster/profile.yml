@@ -520,6 +520,7 @@ drills:
         confirm:
           - name: CoreDNS has detected the loop
             run: (kubectl -n kube-system logs -l app=coredns 2>&1 || true) | grep plugin/loop
+            history: false  # The recovery replaces the pod, and so its log.
           - name: the app cannot look up its database
             run: curl -sS -X POST https://erp.lab.test/selftest | grep 'could not translate host name'
         keepsWorking: [postgres, git]

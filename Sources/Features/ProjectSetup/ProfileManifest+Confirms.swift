@@ -10,7 +10,7 @@ extension ProfileManifest {
                 command.contains(/\b(journalctl|dmesg)\b|\/var\/log\/|\b(docker|podman|kubectl)\b.* logs\b/)
             else { return nil }
             let note =
-                "a log still shows the fault after the recovery, which fails the case; add `history: true`"
+                "the case fails if this log still shows the fault after the recovery; then add `history: true`"
             return "\(node.error(note))"
         }
     }
