@@ -1,2 +1,0 @@
-- {item: "[HUMAN] Switch the machine off and on if its disk light stays on.", minutes: 1, does: power-cycle}
-- {item: "[HUMAN] Switch the machine on if it is dark.", minutes: 1, does: bring-back}
