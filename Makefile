@@ -3,7 +3,7 @@ SHELL := /bin/bash
 # A Mac runs every target in a Linux VM. The `else` reaches to the last line of this file.
 host_system := $(shell uname -s)
 ifeq ($(host_system),Darwin)
-include Scripts/mac/mac.mk
+include Sources/Mac/mac.mk
 else
 
 .DEFAULT_GOAL := help
@@ -115,7 +115,7 @@ lint: ## run the linters
 	@Scripts/dev/lint.sh
 
 fmt: ## format the Swift code
-	@swift format --in-place --parallel --recursive Sources Tests Drills Scripts/mac Package.swift
+	@swift format --in-place --parallel --recursive Sources Tests Drills Package.swift
 
 bench: build ## measure restores, cases and changes; DRILLS='A B' chooses the drills, AGAINST=PROFILE compares, CHANGES=1 only changes
 ifneq ($(filter $(AGAINST),$(file <Scripts/releases.txt)),)

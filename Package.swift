@@ -60,7 +60,7 @@ let selfContainedLink = LinkerSetting.unsafeFlags(["-static-stdlib"], .when(plat
 /// A library target in its layer, with exactly the modules that it imports; `make lint` checks both.
 ///
 /// Its files are embedded in the program itself, which is copied about without a folder of resources beside it. Embed only
-/// small files in this way, because each kilobyte costs the compiler a quarter of a second.
+/// small files in this way, because each kilobyte costs the compiler a twentieth of a second.
 func module(_ name: String, in layer: String, _ imports: [Target.Dependency], embedding files: [String] = [])
     -> Target
 {
@@ -131,14 +131,15 @@ let package = Package(
         module("Ledger", in: "Formats", []),
         module("Evidence", in: "Formats", ["Basics", "CCrypto", "Ledger", "StrictYAML"]),
 
-        module("Surveys", in: "Judging", ["Basics", "EmbeddedPython"]),
-        module("Questions", in: "Judging", ["Basics", "EmbeddedPython", "Surveys"]),
+        module("Findings", in: "Judging", []),
+        module("Surveys", in: "Judging", ["Basics", "EmbeddedPython", "Findings"]),
+        module("Questions", in: "Judging", ["Basics", "EmbeddedPython", "Findings", "Surveys"]),
         module(
             "Judges", in: "Judging",
-            ["Basics", "DrillManifest", "Evidence", "Ledger", "Questions", "Runbooks", "Surveys"]),
+            ["Basics", "DrillManifest", "Evidence", "Findings", "Ledger", "Questions", "Runbooks", "Surveys"]),
         module(
             "DNSRules", in: "Judging",
-            ["Basics", "CCrypto", "DrillManifest", "Evidence", "Judges", "StrictYAML", "Surveys"]),
+            ["Basics", "CCrypto", "DrillManifest", "Evidence", "Findings", "Judges", "StrictYAML"]),
         module(
             "Gate", in: "Judging",
             ["Basics", "DrillManifest", "Evidence", "Runbooks", "StrictYAML", argumentParser]),
@@ -169,56 +170,48 @@ let package = Package(
         .executableTarget(name: "keyless", path: "Sources/Sandbox/keyless"),
 
         module(
-            "DrillEngine", in: "Engine",
-            [
-                "Basics", "Boundary", "DrillManifest", "Evidence", "Judges", "Ledger", "Machines", "Operator",
-                "Questions", "Runbooks", "StrictYAML", "Surveys",
-            ]),
-
-        module(
-            "PinnedTools", in: "Labs",
+            "PinnedTools", in: "Lab",
             ["Boundary", "DrillManifest", "EmbeddedPython", "Machines", "StrictYAML", subprocess]),
         module(
-            "Provisioning", in: "Labs",
+            "Provisioning", in: "Lab",
             [
-                "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
-                "PinnedTools", "Machines", "Runbooks", "StrictYAML", yams,
+                "Basics", "Boundary", "DrillManifest", "EmbeddedPython", "Evidence", "Judges", "Machines",
+                "PinnedTools", "Runbooks", "StrictYAML", yams,
             ],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
                 "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh", "Operator/introduce.sh",
             ]),
         module(
-            "FaultsAndProbes", in: "Labs",
+            "FaultsAndProbes", in: "Lab",
             [
-                "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
-                "Provisioning", "Ledger", "Machines", "Operator", "Runbooks", "StrictYAML",
+                "Basics", "Boundary", "DrillManifest", "EmbeddedPython", "Evidence", "Ledger", "Machines",
+                "Operator", "Provisioning", "Runbooks", "StrictYAML",
             ]),
         module(
-            "ManifestLab", in: "Labs",
+            "DrillLab", in: "Lab",
             [
-                "Basics", "Boundary", "DNSRules", "DrillEngine", "DrillManifest", "EmbeddedPython",
-                "Evidence", "Judges", "FaultsAndProbes", "Provisioning", "PinnedTools", "Ledger", "Machines",
-                "Operator", "Questions", "Runbooks", "StrictYAML", "Surveys",
+                "Basics", "Boundary", "DNSRules", "DrillManifest", "EmbeddedPython", "Evidence",
+                "FaultsAndProbes", "Judges", "Ledger", "Machines", "Operator", "PinnedTools", "Provisioning",
+                "Questions", "Runbooks", "StrictYAML", "Surveys",
             ], embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"]),
         module(
-            "JobWatching", in: "Labs",
+            "JobWatching", in: "Lab",
             [
-                "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
-                "FaultsAndProbes", "Provisioning", "Ledger", "Machines", "ManifestLab", "Runbooks",
-                "StrictYAML", "Surveys",
+                "Basics", "Boundary", "DrillLab", "DrillManifest", "EmbeddedPython", "Evidence",
+                "FaultsAndProbes", "Ledger", "Machines", "Provisioning", "Runbooks", "StrictYAML", "Surveys",
             ]),
         module(
-            "HostDoctor", in: "Labs",
-            [
-                "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "Machines",
-                "ManifestLab",
-            ]),
+            "HostDoctor", in: "Lab",
+            ["Basics", "Boundary", "ContainerProvider", "DrillLab", "DrillManifest", "Machines"]),
+
         module(
-            "Environments", in: "Labs",
+            "DrillEngine", in: "Engine",
             [
-                "ContainerProvider", "DrillEngine", "DrillManifest", "HostDoctor", "JobWatching", "Machines",
-                "ManifestLab", "QEMUProvider", "StrictYAML",
+                "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillLab", "DrillManifest",
+                "Evidence", "FaultsAndProbes", "Findings", "HostDoctor", "JobWatching", "Judges", "Ledger",
+                "Machines", "Operator", "Provisioning", "QEMUProvider", "Questions", "Runbooks", "StrictYAML",
+                "Surveys",
             ]),
 
         module(
@@ -226,49 +219,57 @@ let package = Package(
             [
                 "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "EmbeddedPython",
                 "Evidence", "JobWatching", "Judges", "FaultsAndProbes", "Provisioning", "PinnedTools",
-                "Ledger", "Machines", "ManifestLab", "Runbooks", "StrictYAML", "Surveys",
+                "Ledger", "Machines", "DrillLab", "Runbooks", "StrictYAML", "Surveys",
             ]),
         module(
             "DrillRunner", in: "Features",
-            ["Apply", "Basics", "DrillEngine", "DrillManifest", "Evidence", "Provisioning", "Machines"]),
+            [
+                "Apply", "Basics", "DrillEngine", "DrillLab", "DrillManifest", "Evidence", "Machines",
+                "Provisioning",
+            ]),
         module(
             "ProjectSetup", in: "Features",
             [
                 "Basics", "Boundary", "DrillEngine", "DrillManifest", "EmbeddedPython", "Evidence",
-                "JobWatching", "FaultsAndProbes", "Provisioning", "Ledger", "Machines", "ManifestLab",
+                "JobWatching", "FaultsAndProbes", "Provisioning", "Ledger", "Machines", "DrillLab",
                 "Runbooks", "StrictYAML", "Surveys",
             ]),
         module(
             "Watch", in: "Features",
             [
                 "Boundary", "DrillEngine", "DrillManifest", "DrillRunner", "Evidence", "FaultsAndProbes",
-                "Provisioning", "Machines", "ManifestLab", "Questions", "Runbooks", "Surveys",
+                "Provisioning", "Machines", "DrillLab", "Questions", "Runbooks", "Surveys",
             ]),
         module(
             "Forward", in: "Features",
-            ["Boundary", "DrillEngine", "DrillManifest", "Machines", "ManifestLab", subprocess, system]),
+            ["Boundary", "DrillEngine", "DrillManifest", "Machines", "DrillLab", subprocess, system]),
         module(
             "GameDay", in: "Features",
-            ["DrillEngine", "DrillManifest", "Evidence", "Machines", "Report", "Runbooks"]),
+            ["DrillEngine", "DrillLab", "DrillManifest", "Evidence", "Machines", "Report", "Runbooks"]),
         module(
             "GatePlanning", in: "Features",
-            ["Apply", "DrillRunner", "Environments", "Evidence", "Gate", "Machines", "ManifestLab"]),
+            [
+                "Apply", "DrillEngine", "DrillLab", "DrillManifest", "DrillRunner", "Evidence", "Gate",
+                "Machines", "Provisioning",
+            ]),
 
-        module("DrillKit", in: "Programs", ["Basics", "DrillEngine"]),
+        module("DrillKit", in: "Programs", ["Basics", "DrillEngine", "DrillLab"]),
         module(
             "DrillTesting", in: "Programs",
-            ["Apply", "DrillKit", "DrillRunner", "Environments", "Evidence", "Machines", "ManifestLab"]),
+            [
+                "Apply", "DrillEngine", "DrillKit", "DrillLab", "DrillManifest", "DrillRunner", "Evidence",
+                "Machines", "Provisioning",
+            ]),
         program("prefetch", ["ContainerProvider", "DrillManifest", "PinnedTools", "Machines"]),
-        program("prebuild", ["DrillRunner", "Environments", "keyless"]),
+        program("prebuild", ["DrillEngine", "DrillManifest", "DrillRunner", "keyless"]),
         program("drill-gate", ["Basics", "Gate", argumentParser]),
         program(
             "drillctl",
             [
-                "Apply", "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillRunner",
-                "Environments", "Evidence", "Forward", "GameDay", "Gate", "GatePlanning", "HostDoctor",
-                "Judges", "Provisioning", "Ledger", "Machines",
-                "ManifestLab", "Operator", "ProjectSetup", "Report", "Runbooks", "StrictYAML", "Watch",
-                "keyless", subprocess, system, argumentParser,
+                "Apply", "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillEngine", "DrillLab",
+                "DrillManifest", "DrillRunner", "Evidence", "Forward", "GameDay", "Gate", "GatePlanning",
+                "HostDoctor", "Judges", "Ledger", "Machines", "Operator", "ProjectSetup", "Provisioning",
+                "Report", "Runbooks", "StrictYAML", "Watch", "keyless", subprocess, system, argumentParser,
             ]),
 
         .testTarget(
@@ -276,6 +277,10 @@ let package = Package(
         // Lets the tests of the readers ask the product what a reading has lost.
         .executableTarget(
             name: "compare-surveys", dependencies: ["Surveys"], path: "Tests/Support/compare-surveys",
+            swiftSettings: strict),
+        // The same for the tests that read the routes of a real Traefik.
+        .executableTarget(
+            name: "compare-answers", dependencies: ["Questions"], path: "Tests/Support/compare-answers",
             swiftSettings: strict),
         // Makes the hostile suite's attempts inside an arena, where a stand-in for prod can be reached.
         .executableTarget(
@@ -287,7 +292,7 @@ let package = Package(
         tests("Ledger"),
         tests("Evidence", ["Ledger", "StrictYAML"]),
         tests("Surveys", ["compare-surveys"]),
-        tests("Questions", ["Surveys"]),
+        tests("Questions", ["Findings", "Surveys", "compare-answers"]),
         tests(
             "Judges",
             [
@@ -311,11 +316,11 @@ let package = Package(
         tests(
             "DrillEngine",
             [
-                "Boundary", "DrillManifest", "Evidence", "Judges", "Ledger", "Machines", "Operator",
-                "Questions", "Runbooks", "Surveys",
+                "Boundary", "DrillLab", "DrillManifest", "Evidence", "Judges", "Ledger", "Machines",
+                "Operator", "Provisioning", "Questions", "Runbooks", "Surveys",
             ]),
         tests(
-            "ManifestLab",
+            "DrillLab",
             [
                 "Basics", "Boundary", "ContainerProvider", "DNSRules", "DrillEngine", "DrillManifest",
                 "DrillRunner",
@@ -323,25 +328,24 @@ let package = Package(
                 "StrictYAML",
             ]),
         tests("HostDoctor"),
-        tests("Apply", ["Basics", "DrillEngine", "Evidence", "Judges", "ManifestLab", "Surveys"]),
+        tests("Apply", ["Basics", "DrillEngine", "Evidence", "Judges", "DrillLab", "Surveys"]),
         tests(
             "ProjectSetup",
             [
                 "Apply", "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest",
                 "Evidence", "Gate",
-                "JobWatching", "FaultsAndProbes", "Provisioning", "Machines", "ManifestLab",
+                "JobWatching", "FaultsAndProbes", "Provisioning", "Machines", "DrillLab",
                 "Runbooks", "StrictYAML", "Surveys",
             ]),
-        tests("GameDay", ["Environments", "Evidence", "Machines", "ManifestLab", "Report", "Runbooks"]),
+        tests(
+            "GameDay",
+            ["DrillEngine", "DrillLab", "DrillManifest", "Evidence", "Machines", "Report", "Runbooks"]),
         tests(
             "drillctl",
             [
-                "Boundary", "DrillEngine", "DrillRunner", "Environments", "Evidence", "Ledger",
-                "Machines",
-                "ManifestLab",
-                "QEMUProvider", "Questions", "Runbooks", "StrictYAML", "Surveys", "Watch", "drill-gate",
-                subprocess, system,
-                argumentParser,
+                "Boundary", "DrillEngine", "DrillLab", "DrillManifest", "DrillRunner", "Evidence", "Ledger",
+                "Machines", "QEMUProvider", "Questions", "Runbooks", "StrictYAML", "Surveys", "Watch",
+                "drill-gate", subprocess, system, argumentParser,
             ], exclude: ["Golden"]),
     ],
     swiftLanguageModes: [.v6]
@@ -407,9 +411,9 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
         package.products = []
         package.targets.removeAll { $0.name != "Drills" }
         package.targets += [
-            .target(name: "DrillKit", path: "Scripts/mac/DrillKit", swiftSettings: strict),
+            .target(name: "DrillKit", path: "Sources/Mac/DrillKit", swiftSettings: strict),
             .target(
-                name: "DrillTesting", dependencies: ["DrillKit"], path: "Scripts/mac/DrillTesting",
+                name: "DrillTesting", dependencies: ["DrillKit"], path: "Sources/Mac/DrillTesting",
                 swiftSettings: strict),
         ]
     }

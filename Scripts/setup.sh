@@ -74,8 +74,8 @@ wanted=(
     openssh-client openssl ansible-core python3 curl jq make rsync debian-archive-keyring gpg
     # the sandbox's resolver; this package has the program and no service
     dnsmasq-base
-    # to fill in the forms of the manifest's `logins`
-    python3-mechanize
+    # to ask as a client does: with forms, name servers and MariaDB
+    python3-mechanize python3-dnspython python3-pymysql
     # to show what it did
     strace
     # to check runbooks

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 #: The folders of Sources, the lowest first.
-LAYERS = ["Support", "Python", "Formats", "Judging", "Sandbox", "Engine", "Labs", "Features", "Programs"]
+LAYERS = ["Support", "Python", "Formats", "Judging", "Sandbox", "Lab", "Engine", "Features", "Programs"]
 TOP = Path(__file__).resolve().parents[2]
 
 Target = dict[str, Any]

@@ -10,7 +10,7 @@ say() { printf 'lint: %s\n' "$*" >&2; }
 have() { command -v "$1" >/dev/null || { say "$1 is not installed; its check is skipped"; return 1; }; }
 
 say "swift format"
-swift format lint --strict --parallel --recursive Sources Tests Drills Scripts/mac Package.swift || status=1
+swift format lint --strict --parallel --recursive Sources Tests Drills Package.swift || status=1
 Scripts/dev/tuple-assignments.py Sources || status=1
 say "the layers"
 DRILLS_ONLY=0 Scripts/dev/check-layers.py || status=1

@@ -61,3 +61,8 @@ def test_each_page_that_the_product_names_exists():
         if not leads_somewhere(name, TOP / "README.md")
     ]
     assert not missing, "\n".join(missing)
+
+
+def test_the_check_that_contributors_are_shown_is_the_real_one():
+    check = (TOP / "Sources/Judging/Judges/Checks/LoginCheck.swift").read_text()
+    assert check in (TOP / "CONTRIBUTING.md").read_text() and len(check.splitlines()) <= 40

@@ -1,4 +1,6 @@
+import Basics
 import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import JobWatching
@@ -10,12 +12,12 @@ import Runbooks
 ///
 /// Although the lab is built from the base, the verdicts are evidence about the files of the changed project.
 struct ChangeRun: Sendable {
-    private let change: ProfileChange
+    @Indirect private var change: ProfileChange
     private let jobs: LabJobs
-    private let fixture: DrillFixture
-    private let study: BaseStudy
+    @Indirect private var fixture: DrillFixture
+    @Indirect private var study: BaseStudy
     /// A drill's case that restores the lab's data before the change is applied; nil if none was asked for.
-    private let restore: RestoreFirst?
+    @Indirect private var restore: RestoreFirst?
     /// The title of the runbook section that each drill follows, by the drill's name.
     private let sections: [String: String]
     /// The steps of a fidelity gate that make the change; nil if the change applies itself.
@@ -32,10 +34,11 @@ struct ChangeRun: Sendable {
         jobs = LabJobs(of: change.before)
         restore = try await Self.restorePhase(for: restoringCase, in: base)
         sections = Self.sectionTitlesByDrill(in: project)
-        fixture = try await Self.prepareLab(of: base, toJudge: project)
+        let fixture = try await Self.prepareLab(of: base, toJudge: project)
+        self.fixture = fixture
         let label = CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: project.say)
         let mayReboot = change.rules.skipRestart == nil
-        study = BaseStudy(of: fixture, jobs: jobs, mayReboot: mayReboot, label: label)
+        study = BaseStudy(of: fixture, mayReboot: mayReboot, label: label)
     }
 
     /// Prepares to judge what the steps of a fidelity gate do to the lab of `fixture`.
@@ -50,7 +53,7 @@ struct ChangeRun: Sendable {
         restore = nil
         sections = [:]
         study = BaseStudy(
-            of: fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil, label: label)
+            of: fixture, mayReboot: change.rules.skipRestart == nil, label: label)
     }
 
     private static func restorePhase(for drillCase: DrillCase?, in base: DrillEnvironment) async throws
@@ -104,25 +107,16 @@ struct ChangeRun: Sendable {
         // Measuring the base usually takes longer than applying the change. So start measuring now, in the background.
         let pendingBase = Task { try await studyBaseBeside(unlessKnown: knownBase) }
         return try await pendingBase.endingAfter {
-            try await verdict(labelled: label, in: run) { checks in
-                try await play(variant, in: checks, knowing: knownBase, awaiting: pendingBase)
-            }
-        }
-    }
-
-    private func verdict(
-        labelled label: CaseLabel, in run: CurrentRun, of play: @Sendable (CheckRun) async throws -> Void
-    ) async throws -> DrillFixture.Ending {
-        let round: CaseContext.Round = restore == nil ? .only : .second
-        return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
-            var draft = draft
-            draft.keepsLab = fixture.holdsFailedLabs(of: run)
-            return try await CheckRun.run(
-                label, on: fixture.environment.profile.system(in: sandbox), draft: draft,
-                quietRuns: study.quietRuns, recordings: fixture.subject.settings.recordings,
-                round: round, hasClients: true
-            ) { checks in
-                try await play(checks)
+            try await fixture.inFreshLab(label, in: run) { sandbox, draft in
+                var draft = draft
+                draft.keepsLab = fixture.holdsFailedLabs(of: run)
+                return try await CheckRun.run(
+                    label, on: fixture.environment.profile.system(in: sandbox), draft: draft,
+                    quietRuns: study.quietRuns, recordings: fixture.subject.settings.recordings,
+                    round: restore == nil ? .only : .second, hasClients: true
+                ) { checks in
+                    try await play(variant, in: checks, knowing: knownBase, awaiting: pendingBase)
+                }
             }
         }
     }

@@ -1,7 +1,7 @@
 package import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
-import ManifestLab
 
 extension DrillFixture {
     /// Runs a fidelity gate.
@@ -12,7 +12,7 @@ extension DrillFixture {
             return try await self.run(gate, in: run)
         }
         let change = ProfileChange(
-            following: section, in: environment.manifestProfile, environment: environment)
+            following: section, in: environment.profile, environment: environment)
         let label = CaseLabel(.gate, drill: gate.name, name: gate.summary, say: environment.say)
         var base = try with(profile: change.before)
         base.observesAgain = true

@@ -1,10 +1,11 @@
+import Basics
 package import DrillEngine
+import DrillLab
 import DrillManifest
 package import Evidence
 import Foundation
 import Judges
 import Machines
-import ManifestLab
 import Provisioning
 
 /// The change of the repository here and the uncommitted edits of the lab's other repositories, ready to be applied.
@@ -40,8 +41,8 @@ package struct Rehearsal: Sendable {
         }
     }
 
-    package let environment: DrillEnvironment
-    package private(set) var change: ProfileChange
+    @Indirect package private(set) var environment: DrillEnvironment
+    @Indirect package private(set) var change: ProfileChange
     /// The drill whose case comes before the change.
     package var firstDrill: String?
     /// What is run, in this order; nil stands for the plain change.
@@ -60,6 +61,7 @@ package struct Rehearsal: Sendable {
         let here = try? WorkingTree.top(around: FileManager.default.currentDirectoryPath)
         let bases = try LabRevisions(
             of: profile, in: environment.checkout, since: base, here: here, mayBeSame: !archives.isEmpty)
+        var change: ProfileChange
         do {
             change = try ProfileChange(of: profile, in: environment, since: bases)
         } catch {
@@ -67,6 +69,7 @@ package struct Rehearsal: Sendable {
             throw error
         }
         change.mayDiffer = mayDiffer
+        self.change = change
         var declaring = environment
         declaring.mayDiffer = mayDiffer
         self.environment = declaring
@@ -94,7 +97,7 @@ package struct Rehearsal: Sendable {
             return { try await $0.runner.run([builds]) }
         }
         guard firstDrill == nil, !bases.hasOtherCollections,
-            let planned = PlannedChange(change, to: environment.manifestProfile)
+            let planned = PlannedChange(change, to: environment.profile)
         else { return nil }
         return { try await planned.review(in: $0) }
     }

@@ -1,5 +1,6 @@
 import Boundary
 import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import Judges

@@ -1,5 +1,6 @@
 import Apply
 package import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation

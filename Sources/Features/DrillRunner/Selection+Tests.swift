@@ -1,4 +1,5 @@
 package import DrillEngine
+package import DrillLab
 package import DrillManifest
 
 extension Selection {
@@ -6,7 +7,7 @@ extension Selection {
     ///
     /// - Parameter tests: The ids of all tests, each of which begins with its suite, such as `Drills.VaultSeal/`.
     /// - Throws: `DrillError` if FILTER matches no drill of the profile.
-    package init(ofMake settings: Settings, for profile: any Profile, in project: Checkout, tests: [String])
+    package init(ofMake settings: Settings, for profile: Profile, in project: Checkout, tests: [String])
         throws
     {
         try settings.checkSwitches()
@@ -63,8 +64,8 @@ extension Selection {
     ///   - prefix: What comes before a drill's name in the ids of its tests.
     ///   - profiles: Returns all profiles of the project, so that the error can suggest another one.
     package func refuseEmpty(
-        _ suite: String, filters: [String], of profile: any Profile, prefix: String = "Drills.",
-        among profiles: () -> [any Profile]
+        _ suite: String, filters: [String], of profile: Profile, prefix: String = "Drills.",
+        among profiles: () -> [Profile]
     ) throws {
         guard try isEmptied(by: filters, of: profile, prefix: prefix) else { return }
         if profile.hasSuite(named: suite) {
@@ -83,7 +84,7 @@ extension Selection {
     /// Whether the filters of `swift test` exclude each chosen drill and each fidelity gate of the profile.
     ///
     /// Invalid regular expressions are ignored. If no filter remains, nothing is excluded.
-    package func isEmptied(by filters: [String], of profile: any Profile, prefix: String = "Drills.") throws
+    package func isEmptied(by filters: [String], of profile: Profile, prefix: String = "Drills.") throws
         -> Bool
     {
         let suites =
@@ -101,7 +102,7 @@ extension Checkout {
 
 extension DrillError {
     /// The error for a filter that chooses only Longhorn's drills, while another profile is chosen.
-    package static func noLonghorn(in profile: any Profile) -> DrillError {
+    package static func noLonghorn(in profile: Profile) -> DrillError {
         DrillError(
             "profile \(profile.name) has no Longhorn, so nothing would be drilled",
             next: "choose the profile that has it: drillctl use \(Checkout.longhornProfile)")

@@ -1,5 +1,5 @@
 import Boundary
-package import DrillEngine
+package import DrillLab
 import DrillManifest
 import Foundation
 

@@ -1,7 +1,7 @@
 package import DrillEngine
+import DrillLab
 import DrillManifest
 package import Machines
-import ManifestLab
 
 /// The sandbox that `drillctl forward` connects to, or its replacement after a `drillctl restore`.
 package struct ForwardedSandbox: Sendable {

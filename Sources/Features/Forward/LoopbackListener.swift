@@ -1,4 +1,3 @@
-import DrillEngine
 import DrillManifest
 import Foundation
 

@@ -1,4 +1,5 @@
-package import DrillEngine
+import DrillEngine
+package import DrillLab
 package import DrillManifest
 import Evidence
 import Machines
@@ -13,7 +14,7 @@ package struct GameDayBinding: Sendable, Codable, Equatable {
 
     /// Reads the parts from a checkout: commit, drills and harness, the map's human columns, and each profile with its
     /// runbook.
-    package init(of checkout: Checkout, plan: GameDayPlan, profiles: [any Profile]) async throws {
+    package init(of checkout: Checkout, plan: GameDayPlan, profiles: [Profile]) async throws {
         var harness = CacheKey()
         if !checkout.isSourceOfThisProgram { harness.add("version", string: PackageVersion.number) }
         for name in ["Sources", "Drills", "Scripts", "Package.swift"] where checkout.isSourceOfThisProgram {

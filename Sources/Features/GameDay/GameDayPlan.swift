@@ -1,4 +1,5 @@
-package import DrillEngine
+import DrillEngine
+package import DrillLab
 package import Machines
 package import Report
 package import Runbooks
@@ -28,7 +29,7 @@ package struct GameDayPlan: Sendable {
     }
 
     /// Uses only this provider, and leaves out the cases that need another one.
-    package mutating func use(only provider: any Provider, for profiles: [any Profile]) {
+    package mutating func use(only provider: any Provider, for profiles: [Profile]) {
         self.provider = provider.name
         for profile in profiles {
             for one in profile.drills.flatMap(\.cases).flatMap({ [$0] + $0.variants })

@@ -1,4 +1,5 @@
 package import DrillEngine
+package import DrillLab
 package import DrillManifest
 package import Evidence
 package import Machines
@@ -20,7 +21,7 @@ package struct GameDaySession: Sendable {
 
     /// Prepares a game day, in which each case runs on the fastest provider that can represent it.
     package init(
-        _ plan: GameDayPlan, of profiles: [any Profile], on fastestFirst: [any Provider],
+        _ plan: GameDayPlan, of profiles: [Profile], on fastestFirst: [any Provider],
         in store: EvidenceStore,
         say: @escaping @Sendable (String) -> Void,
         drill: @escaping Drilling

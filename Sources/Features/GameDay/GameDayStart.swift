@@ -1,4 +1,3 @@
-import DrillEngine
 import DrillManifest
 package import Evidence
 import Foundation

@@ -1,10 +1,12 @@
 package import Apply
+package import DrillEngine
+package import DrillLab
+import DrillManifest
 package import DrillRunner
-package import Environments
 import Evidence
 package import Gate
 import Machines
-import ManifestLab
+import Provisioning
 
 /// The steps that `gate --run` takes, in order: the work of `apply`, `mutate` and `run`.
 package struct GatePlan {
@@ -176,7 +178,7 @@ package struct GatePlan {
     /// The row for building a lab; none if it is in the cache.
     private static func build(_ lab: String, in environment: DrillEnvironment) async throws -> [Row] {
         guard try await !environment.builder().hasCheckpoint() else { return [] }
-        let last = environment.manifestProfile.lastProvisioning(by: environment.timings)
+        let last = environment.profile.lastProvisioning(by: environment.timings)
         return [("build \(lab)\(place(environment))", last?.seconds)]
     }
 

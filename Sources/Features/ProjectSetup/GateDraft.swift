@@ -1,4 +1,5 @@
 import Basics
+import DrillEngine
 import Foundation
 import Runbooks
 import StrictYAML

@@ -1,6 +1,5 @@
-import DrillEngine
+import DrillLab
 import Machines
-import ManifestLab
 import Questions
 import Surveys
 
@@ -75,14 +74,14 @@ actor LossWatch {
     private var losses = SaveLosses()
     private var watched: Sandbox?
 
-    func beginSave(of profile: ManifestProfile, in sandbox: Sandbox) async {
+    func beginSave(of profile: Profile, in sandbox: Sandbox) async {
         if watched?.id != sandbox.id { losses = SaveLosses() }
         watched = sandbox
         let mounts = losses.isCurrent ? try? await profile.testbed(in: sandbox).mounts() : nil
         losses.beginSave(with: mounts)
     }
 
-    func judge(_ profile: ManifestProfile, in sandbox: Sandbox, version: String) async throws -> (
+    func judge(_ profile: Profile, in sandbox: Sandbox, version: String) async throws -> (
         losses: [String], notes: [String]
     ) {
         let testbed = try profile.testbed(in: sandbox)

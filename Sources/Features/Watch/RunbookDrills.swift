@@ -1,4 +1,5 @@
 import DrillEngine
+import DrillLab
 import DrillManifest
 import DrillRunner
 import Evidence
@@ -15,7 +16,7 @@ actor RunbookDrills {
     private var work: Task<Void, Never>?
     private let spare = SpareSandbox()
     /// The profile for which to restore a spare sandbox, as soon as the standing lab is idle.
-    private var wanted: (any Profile)?
+    private var wanted: Profile?
     private var labWasBusy = ContinuousClock.now
 
     init(settled: Runbook?, fixture: DrillFixture, report: @escaping @Sendable (WatchEvent) -> Void) {
@@ -27,7 +28,7 @@ actor RunbookDrills {
     /// Starts to handle a save and returns at once; a drill of an earlier version is cancelled.
     ///
     /// - Parameter isQuiet: Whether to say nothing if there is neither a mistake nor anything to drill.
-    func take(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) {
+    func take(_ save: FileWatcher.Save, in profile: Profile, isQuiet: Bool) {
         work?.cancel()
         work = Task { [work] in
             await work?.value
@@ -47,7 +48,7 @@ actor RunbookDrills {
     }
 
     /// Asks for a sandbox for the next saved section.
-    func wantSpare(for profile: any Profile) { wanted = profile.drills.isEmpty ? nil : profile }
+    func wantSpare(for profile: Profile) { wanted = profile.drills.isEmpty ? nil : profile }
 
     /// Starts to restore the spare sandbox once the lab has been idle for 3 s, if the host has room.
     ///
@@ -70,19 +71,17 @@ actor RunbookDrills {
         await spare.discard()
     }
 
-    private func environment(of profile: any Profile, say: @escaping @Sendable (String) -> Void) throws
+    private func environment(of profile: Profile, say: @escaping @Sendable (String) -> Void) throws
         -> DrillEnvironment
     {
         let first = fixture.environment
-        var edited = try DrillEnvironment(
+        return try DrillEnvironment(
             checkout: first.checkout, profile: profile, provider: first.provider, say: say)
-        edited.jobs = first.jobs
-        return edited
+
     }
 
     /// Checks the runbook and drills its edited sections; returns whether there was a case to drill.
-    private func follow(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) async throws -> Bool
-    {
+    private func follow(_ save: FileWatcher.Save, in profile: Profile, isQuiet: Bool) async throws -> Bool {
         let environment = fixture.environment
         let runbook = try profile.runbook()
         let rows = try RecoveryMap(contentsOf: environment.checkout.recoveryMap).rows(profile: profile.name)
@@ -123,7 +122,7 @@ actor RunbookDrills {
     /// Drills a case from the checkpoint that the standing lab began with, and returns whether it passed.
     ///
     /// - Throws: `CancellationError`.
-    private func drill(_ one: DrillCase, of profile: any Profile, savedAt time: ContinuousClock.Instant)
+    private func drill(_ one: DrillCase, of profile: Profile, savedAt time: ContinuousClock.Instant)
         async throws -> Bool
     {
         let first = fixture.environment

@@ -1,4 +1,4 @@
-import DrillEngine
+import DrillLab
 import DrillManifest
 import Runbooks
 

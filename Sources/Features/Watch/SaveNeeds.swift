@@ -1,7 +1,6 @@
-import DrillEngine
+import DrillLab
 import DrillManifest
 import Foundation
-import ManifestLab
 import Provisioning
 import Runbooks
 
@@ -15,7 +14,7 @@ struct SaveNeeds: Equatable {
     let needsNewLab: Bool
 
     /// Sorts the saved files by their effect; `profile` is the current profile, and `first` the one the lab was built from.
-    init(of files: Set<String>, in profile: ManifestProfile, builtFrom first: ManifestProfile) {
+    init(of files: Set<String>, in profile: Profile, builtFrom first: Profile) {
         let texts = Set([profile.runbookFile, profile.manifest.operatorSide.manualSteps].compactMap(\.self))
         forLab = files.subtracting(texts)
         forRunbook =
@@ -27,7 +26,7 @@ struct SaveNeeds: Equatable {
     }
 }
 
-extension ManifestProfile {
+extension Profile {
     /// Its manifest, as ``watchedFiles()`` names it.
     var manifestFile: String { watchedName(of: "\(folder)/\(ProfileManifest.fileName)") }
     /// Its runbook, as ``watchedFiles()`` names it.

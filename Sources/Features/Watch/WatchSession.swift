@@ -1,12 +1,12 @@
 import Boundary
 package import DrillEngine
+import DrillLab
 import DrillManifest
 import DrillRunner
 import Evidence
 import FaultsAndProbes
 import Foundation
 import Machines
-import ManifestLab
 import Provisioning
 
 /// One `drillctl watch`: a sandbox that this process owns, and the loop that hands it saved files.
@@ -21,8 +21,8 @@ package final class WatchSession {
     private var watcher: FileWatcher
     private var sandbox: Sandbox
     /// The profile that the checkpoint was built from, and the last one that could be read.
-    private let first: ManifestProfile
-    private var profile: ManifestProfile
+    private let first: Profile
+    private var profile: Profile
     /// What each file held at the start.
     private let original: [String: String]
     /// The files that were saved while the profile could not be read.

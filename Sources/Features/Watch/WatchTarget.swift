@@ -1,16 +1,16 @@
 import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import FaultsAndProbes
 import Machines
-import ManifestLab
 import Provisioning
 import Synchronization
 
 /// The sandbox to which `drillctl watch` applies one save, with the profile as it is after that save.
 final class WatchTarget: ChangeTarget {
     let sandbox: Sandbox
-    let profile: ManifestProfile
+    let profile: Profile
     let fixture: DrillFixture
     private let outdatedPods: OutdatedPods
     private let losses: LossWatch
@@ -20,7 +20,7 @@ final class WatchTarget: ChangeTarget {
     private static let quietFor = Duration.seconds(10)
 
     init(
-        sandbox: Sandbox, profile: ManifestProfile, fixture: DrillFixture, outdatedPods: OutdatedPods,
+        sandbox: Sandbox, profile: Profile, fixture: DrillFixture, outdatedPods: OutdatedPods,
         losses: LossWatch
     ) {
         self.sandbox = sandbox
@@ -104,7 +104,7 @@ final class WatchTarget: ChangeTarget {
         }
     }
 
-    private func rollout(_ files: Set<String>, in built: ManifestProfile? = nil) -> Rollout {
+    private func rollout(_ files: Set<String>, in built: Profile? = nil) -> Rollout {
         let mayRename = !profile.imageSources.isEmpty && files.contains(profile.manifestFile)
         return Rollout(
             of: files.sorted(), in: built ?? profile,

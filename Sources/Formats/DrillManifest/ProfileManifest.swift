@@ -5,7 +5,7 @@ package import StrictYAML
 /// A profile's `profile.yml`, decoded strictly (docs/reference/profiles.md).
 ///
 /// Probes, actions and stores stay YAML nodes here: the components that they name decode their own keys.
-package struct ProfileManifest: Sendable {
+package final class ProfileManifest: Sendable {
     /// The manifest's name in a profile's folder.
     package static let fileName = "profile.yml"
     /// The names that `provider` may have.
@@ -87,7 +87,7 @@ package struct ProfileManifest: Sendable {
     package let document: YAMLNode
 
     /// Reads the manifest in a profile's folder; `name` is what errors call the file.
-    package init(folder: String, name: String) throws {
+    package convenience init(folder: String, name: String) throws {
         try self.init(YAMLNode(contentsOf: "\(folder)/\(Self.fileName)", name: name), folder: folder)
     }
 

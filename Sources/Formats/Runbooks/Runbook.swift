@@ -2,7 +2,7 @@
 ///
 /// Errors in the text are kept with the section that they are in (`Section.problems`), so that a mistake in one section
 /// does not keep the others from being drilled.
-package struct Runbook: Sendable {
+package final class Runbook: Sendable {
     /// The file's name for messages, for example `CLUSTER_RECOVERY.md`.
     package let name: String
     /// The path it was read from, or the name if it was made from a text.
@@ -19,27 +19,27 @@ package struct Runbook: Sendable {
     /// Reads a runbook from a file.
     ///
     /// - Throws: `RunbookError` if there is no such file, or if it is a directory, unreadable, empty or not UTF-8.
-    package init(contentsOf path: String) throws(RunbookError) {
+    package convenience init(contentsOf path: String) throws(RunbookError) {
         try self.init(contentsOf: path, settings: RunbookSettings())
     }
 
     /// Reads a runbook from a text; throws if the text is empty.
-    package init(text: String, name: String) throws(RunbookError) {
+    package convenience init(text: String, name: String) throws(RunbookError) {
         try self.init(text: text, name: name, settings: RunbookSettings())
     }
 
     /// Reads a runbook from a file, with its settings; also throws for a setting that matches nothing in it.
-    package init(contentsOf path: String, settings: RunbookSettings) throws(RunbookError) {
+    package convenience init(contentsOf path: String, settings: RunbookSettings) throws(RunbookError) {
         try self.init(text: FileText.read(path), readFrom: path, settings: settings)
     }
 
-    init(text: String, readFrom path: String, settings: RunbookSettings) throws(RunbookError) {
+    convenience init(text: String, readFrom path: String, settings: RunbookSettings) throws(RunbookError) {
         let name = path.split(separator: "/").last.map(String.init) ?? path
         try self.init(text: text, name: name, path: path, settings: settings)
     }
 
     /// Reads a runbook from a text, with its settings.
-    package init(text: String, name: String, settings: RunbookSettings) throws(RunbookError) {
+    package convenience init(text: String, name: String, settings: RunbookSettings) throws(RunbookError) {
         try self.init(text: text, name: name, path: name, settings: settings)
     }
 

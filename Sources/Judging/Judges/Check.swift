@@ -1,73 +1,75 @@
 import Evidence
-import Surveys
+import Findings
 
-/// One step of judging a case.
+/// Compares one side of a lab before and after, and makes findings.
 ///
-/// Each check runs on every kind of case: a drill's case, an applied change, and a fidelity gate.
+/// CONTRIBUTING.md shows how to add one.
 protocol Check {
-    /// Judges a case, and adds the notes and warnings of this check to the verdict.
-    ///
-    /// If no phase has recorded anything for this check, the result is empty.
-    static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult
+    /// Returns nil if no phase has recorded anything for this check.
+    init?(_ judged: JudgedCase)
+
+    /// The name under which the verdict lists the check; nil if it is not listed.
+    var name: String? { get }
+    var findings: [any CaseFinding] { get }
+    /// What the list says if all findings let the case pass; nil if nothing was checked.
+    var success: String? { get }
+    /// The entries of `mayDiffer` that the check has used up before it made its findings, as a survey does for a column.
+    var usedEntries: [String] { get }
+
+    /// Adds what was measured and what was left out, none of which affects the result.
+    func report(in verdict: inout Verdict)
 }
 
-/// The outcome of one check.
+extension Check {
+    var name: String? { nil }
+    var success: String? { nil }
+    var usedEntries: [String] { [] }
+
+    func report(in verdict: inout Verdict) {}
+}
+
+/// A check, with the fate of each of its findings.
 struct CheckResult {
-    /// The name under which the verdict lists the check; nil if the verdict does not list it.
-    var name: String?
-    var objections: [Objection] = []
-    /// The text that the verdict shows if there is no objection; nil if nothing was checked.
-    var success: String?
-    /// The entries of `mayDiffer` that matched a difference, and so allowed it.
-    var usedDeclarations: [String] = []
+    typealias Weighed = (finding: any CaseFinding, fate: Fate)
 
-    var entry: Verdict.Check? {
-        guard let name, let text = objections.gravest?.finding ?? success else { return nil }
-        return Verdict.Check(name: name, holds: objections.isEmpty, seen: text)
+    let check: any Check
+    let findings: [Weighed]
+    /// The findings that keep the case from passing, in groups that share an explanation.
+    let complaints: [Complaint]
+
+    init(_ check: any Check, of judged: JudgedCase) {
+        self.check = check
+        findings = check.findings.map { ($0, judged.fate(of: $0)) }
+        complaints = findings.filter { !$0.fate.letsPass }.inGroups.map { Complaint(about: $0, in: judged) }
+    }
+
+    var usedEntries: [String] { check.usedEntries + findings.flatMap(\.fate.entries) }
+
+    /// A declared finding is listed as such, so that the gate asks for its approval.
+    var effects: [Verdict.ChangeReport.Effect] {
+        findings.compactMap { finding, fate in
+            let kind = fate.isDeclared && !finding.isHarmless ? .declared : finding.listedAs
+            guard let kind, let detail = finding.detail, fate != .inBase else { return nil }
+            return .init(kind, finding.subject, detail)
+        }
     }
 }
 
-/// A case's record, together with the comparisons of its surveys.
-///
-/// The comparisons are slow and several checks need them, so they are made once, here.
-struct JudgedCase {
-    let record: CaseRecord
-    let surveys: [SurveyCheck]
-    /// The effects of the change; nil if the case applied no change or took no survey.
-    let summary: ChangeSummary?
-
-    init(_ record: CaseRecord) {
-        self.record = record
-        surveys = SurveyCheck.all(in: record)
-        summary = ChangeSummary(of: record, comparisons: surveys.map(\.comparison))
+extension [CheckResult.Weighed] {
+    /// Joins the findings of one type, aspect and fate, and keeps their order.
+    var inGroups: [Self] {
+        func areAlike(_ one: Element, _ other: Element) -> Bool {
+            let first = one.finding
+            let second = other.finding
+            return type(of: first) == type(of: second) && one.fate == other.fate
+                && first.aspect == second.aspect
+                && first.isAfterBoot == second.isAfterBoot && first.isCertain == second.isCertain
+        }
+        return reduce(into: []) { groups, next in
+            guard let index = groups.firstIndex(where: { areAlike($0[0], next) }) else {
+                return groups.append([next])
+            }
+            groups[index].append(next)
+        }
     }
-
-    var declarations: Declarations { Declarations(patterns: record.rules?.mayDiffer ?? []) }
-
-    var isChange: Bool { record.change != nil }
-
-    var hasDifferences: Bool { surveys.contains { !$0.comparison.differences.isEmpty } }
-
-    /// The objections from the later survey, which follows the scheduled jobs or the reboot.
-    var laterObjections: [Objection] { surveys.dropFirst().flatMap(\.objections) }
-
-    /// Whether the reboot is taken to be the cause of an objection from the last survey.
-    ///
-    /// That survey follows both the scheduled jobs and the reboot, so either may have caused a difference. If a job was
-    /// seen to cause it, the reboot is not blamed.
-    func isDueToBoot(_ objection: Objection) -> Bool {
-        guard record.hasRestarted, destructiveJobs.isEmpty else { return false }
-        // No job was seen to damage data. So if the last survey fails a change, the reboot is the likely cause.
-        if isChange { return objection.result == .failed }
-        // An item that could not be compared does not show that the reboot did any harm.
-        return objection.cause != .notSeen
-    }
-}
-
-extension Objection {
-    /// The reason as one line, without the advice on what to do next.
-    var finding: String { explanation.lines.joined(separator: "; ") }
-
-    /// Whether the objection comes from a phase that runs after the health checks and the ledger check.
-    var isOfLaterPhase: Bool { [.survey, .backup, .login, .restart, .answers].contains(cause) }
 }

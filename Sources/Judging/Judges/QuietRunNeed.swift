@@ -82,7 +82,7 @@ private struct ComparedReading {
         guard record.change != nil else { return false }
         if Ruling.hasFailedEarly(record) { return true }
         // Some losses never happen by themselves, such as a dropped column.
-        return comparison.differences.contains(where: \.isCertain)
+        return comparison.differences.contains(where: \.neverHappensByItself)
     }
 
     /// Nil if the case has tried all plans and needs no repetition, or if the latest quiet run ended with an error.

@@ -50,10 +50,11 @@ package struct Answer: Codable, Sendable, Equatable {
     package var outcome: Outcome
     /// The answer for people, such as `status 500`.
     var said = ""
+    /// Whether the time ran out before anything answered.
+    var isLate: Bool?
     /// Whether the port is in use, the page is linked or routed, the key was generated, or the error is repeated.
     ///
-    /// For a variable, it says whether the container has the image that it had in the base. For a route, it says
-    /// whether its ``difference`` is more than a warning.
+    /// For a variable, it says whether the container has the image that it had in the base.
     var matters = true
     /// The parts of an answer that is a list, such as the rights of a role or the digests of a key.
     var grants: Set<String> = []
@@ -64,10 +65,6 @@ package struct Answer: Codable, Sendable, Equatable {
     var otherHost: String?
     /// Whether the Traefik of a built-in base has found a route for a page.
     var isRouted: Bool?
-    /// The middlewares that guard a route's request in the base; ``grants`` has those that guard it now.
-    var earlierGuards: Set<String>?
-    /// How a way into a cluster differs from the base, besides guards that it has lost.
-    var difference: String?
     /// The service accounts that may log in with a role, as `NAMESPACE/NAME`, where `*` is any text.
     var accounts: Set<String>?
     /// For each table whose values a page shows, the number of those rows.
@@ -81,7 +78,7 @@ package struct Answer: Codable, Sendable, Equatable {
     /// The label of the answer's port, which is the same as the survey's label for that port.
     package var portLabel: String? { port.map { "\(place): port \($0)" } }
 
-    var isTimeout: Bool { outcome == .silent && said.hasSuffix("in time") }
+    var isTimeout: Bool { outcome == .silent && isLate == true }
 
     /// Whether this is a page that a visitor can use, perhaps after a login.
     var isServedPage: Bool { kind == .page && [.works, .login].contains(outcome) }
@@ -100,18 +97,22 @@ package struct Answers: Codable, Sendable {
         let kind: Answer.Kind
         let place: String
         let reason: String
+        var isLate: Bool?
 
         package var words: String { "\(place): \(kind.plural) (\(reason))" }
     }
 
     var all: [Answer] = []
     var unasked: [Unasked] = []
+    /// For each machine with a Traefik, the ways into its cluster; nil if there is none.
+    var ways: [String: ClusterWays]?
 
     package init() {}
 
     package mutating func add(_ reply: QuestionRequest.Reply) {
         all += reply.answers
         unasked += reply.unasked
+        if let found = reply.ways, !found.isEmpty { ways = found }
     }
 
     /// Whether this round has an answer to the same question, or the same error in a log.

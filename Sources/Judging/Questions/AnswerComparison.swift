@@ -22,10 +22,11 @@ package struct AnswerComparison: Sendable {
             return incomplete.contains(old.kind) ? [] : differences(without: old)
         }
         let new = answers.all.filter { !base.seen.contains($0.id) && !incomplete.contains($0.kind) }
-        let unguarded = answers.all.flatMap {
-            [Self.difference(ofWay: $0), lostGuards(of: $0)].compactMap(\.self)
+        let ofWays = (answers.ways ?? [:]).sorted { $0.key < $1.key }.flatMap { place, ways in
+            WayComparison(of: ways, with: base.ways?[place] ?? ClusterWays()).changes
+                .flatMap { differences(of: $0, on: place) }
         }
-        let all = changed + new.sorted { $0.id < $1.id }.flatMap(differences(ofNew:)) + unguarded
+        let all = changed + new.sorted { $0.id < $1.id }.flatMap(differences(ofNew:)) + ofWays
         differences = Answer.Kind.allCases.flatMap { kind in all.filter { $0.answer.kind == kind } }
     }
 
@@ -119,18 +120,35 @@ package struct AnswerComparison: Sendable {
         return [.init(.lost, new, "showed \(rows), and shows none\(redirect)")]
     }
 
-    private static func difference(ofWay way: Answer) -> AnswerDifference? {
-        let weight: AnswerDifference.Weight = way.outcome == .works ? .opened : .lost
-        return way.difference.map { .init(way.matters ? weight : .warning, way, $0) }
-    }
-
-    private func lostGuards(of route: Answer) -> AnswerDifference? {
-        guard var lost = route.earlierGuards?.subtracting(route.grants) else { return nil }
-        // If the page's own answer shows that its login is gone, do not report that for the route too.
-        let page = "\(route.place): page \(route.name.trimmingPrefix("route "))"
-        if earlier[page]?.outcome == .login, later[page]?.outcome == .works { lost.remove("a login") }
-        if lost.isEmpty { return nil }
-        return .init(.opened, route, "reaches its app without \(lost.sorted().inWords), unlike in the base")
+    private func differences(of way: WayChange, on place: String) -> [AnswerDifference] {
+        func found(_ weight: AnswerDifference.Weight, _ detail: String) -> [AnswerDifference] {
+            [
+                .init(
+                    weight, way.subject.answer(on: place, outcome: weight == .lost ? .broken : .works), detail
+                )
+            ]
+        }
+        func both(_ names: [String]) -> String { names.joined(separator: " and ") }
+        switch way.kind {
+        case .equalRoutes(let workloads):
+            return found(.lost, "has equal routes to \(both(workloads)), so Traefik may choose either")
+        case .otherApp(let before, let now):
+            return found(.lost, "now goes to \(both(now)), and went to \(both(before))")
+        case .moreClients(let networks, let areStrangers):
+            let list = networks.map(\.description).joined(separator: ", ")
+            return found(areStrangers ? .opened : .warning, "now lets in \(list), unlike in the base")
+        case .unguardedPage(let page, let guards):
+            return found(.opened, "serves \(page) without \(both(guards.map(\.description)))")
+        case .lostGuards(var guards):
+            // If the page's own answer shows that its login is gone, do not report that for the route too.
+            if case .route(let request) = way.subject {
+                let page = "\(place): page \(request)"
+                if earlier[page]?.outcome == .login, later[page]?.outcome == .works { guards.remove(.login) }
+            }
+            let lost = guards.map(\.description).sorted()
+            return lost.isEmpty
+                ? [] : found(.opened, "reaches its app without \(lost.inWords), unlike in the base")
+        }
     }
 
     private func weight(ofPage new: Answer, after old: Answer) -> AnswerDifference.Weight? {

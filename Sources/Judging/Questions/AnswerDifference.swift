@@ -1,4 +1,4 @@
-package import Surveys
+package import Findings
 
 /// One answer that differs from the base's.
 package struct AnswerDifference: Sendable, Equatable {

@@ -9,10 +9,14 @@ package struct BaseAnswers: Codable, Sendable {
     /// The ids of the answers of all rounds.
     private(set) var seen: Set<String>
     package private(set) var unasked: [Answers.Unasked]
+    /// The base cannot be asked about a way that only the change has, so all its ways are kept.
+    let ways: [String: ClusterWays]?
 
     package init(_ first: Answers) {
-        steady = first.all.filter { ![.error, .refusal].contains($0.kind) }.sorted { $0.label < $1.label }
-        seen = Set(first.all.map(\.id))
+        ways = first.ways
+        let all = first.all + (ways ?? [:]).flatMap { WayComparison.guardedRoutes(of: $0.value, on: $0.key) }
+        steady = all.filter { ![.error, .refusal].contains($0.kind) }.sorted { $0.label < $1.label }
+        seen = Set(all.map(\.id))
         unasked = first.unasked
     }
 
@@ -31,7 +35,7 @@ package struct BaseAnswers: Codable, Sendable {
     }
 
     /// Whether a host that is less busy might get more answers.
-    package var hasTimeout: Bool { !timeouts.isEmpty || unasked.contains { $0.reason.hasSuffix("in time") } }
+    package var hasTimeout: Bool { !timeouts.isEmpty || unasked.contains { $0.isLate == true } }
 
     /// Leaves out the answers that another round in the same lab has not repeated.
     package mutating func confirm(by round: Answers) {
@@ -50,7 +54,7 @@ package struct BaseAnswers: Codable, Sendable {
         // The clients of a database come and go, and so do UDP sockets. A route is compared even if it varies.
         varying += steady.filter { !isRepeated($0) && ![.database, .udp, .route].contains($0.kind) }.map(
             \.label)
-        steady = steady.filter(isRepeated)
+        steady = steady.filter { isRepeated($0) || $0.kind == .route }
         for index in steady.indices {
             let old = steady[index]
             steady[index].shows = old.shows?.filter { later[old.id]?.shows?[$0.key] != nil }

@@ -39,6 +39,7 @@ package struct QuestionRequest: Encodable, Sendable {
     package struct Reply: Decodable, Sendable {
         let answers: [Answer]
         let unasked: [Answers.Unasked]
+        let ways: [String: ClusterWays]?
         /// The questions that later rounds repeat.
         package let chosen: String
         /// What the later steps of this round need to know of a machine.

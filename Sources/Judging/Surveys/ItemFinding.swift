@@ -139,7 +139,7 @@ extension SurveyComparison {
         }
 
         /// Whether this kind of loss never happens by itself, such as a dropped column or database.
-        package var isCertain: Bool {
+        package var neverHappensByItself: Bool {
             switch changes.first {
             case .lostColumn, .leftBehind, .hidden: true
             case .gone: [.database, .volume, .claim, .mount].contains(item.kind)

@@ -125,7 +125,7 @@ extension SurveyComparison.ItemFinding {
     ///
     /// Callers accept a size of up to ``MaskLimit/few``. Serious damage without a number, such as a deleted file,
     /// counts as one more than that, so it is never accepted.
-    var extent: Int {
+    package var extent: Int {
         let extents: [Int] = changes.map { change in
             switch change {
             case .fewer(let had, let has): had - has

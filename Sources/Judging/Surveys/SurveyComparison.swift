@@ -1,3 +1,5 @@
+import Findings
+
 /// Compares two surveys to find what the lab has lost and what is restored.
 package struct SurveyComparison: Sendable {
     /// The items that differ from the first survey, the most important first.
@@ -49,7 +51,8 @@ package struct SurveyComparison: Sendable {
     package private(set) var outdatedDeclarations: [String: [String]] = [:]
     /// The programs that could not be dumped before the fault.
     let failedDumps: [LabSurvey.Unread]
-    private var serversAllowedToLoseData: Set<String> = []
+    /// By the label of a server, the entries that allow all its data files to differ.
+    private var entriesAllowingAllLoss: [String: [String]] = [:]
     /// The items of the first survey that the second survey could not read, so it is unknown whether they still exist.
     private var unreadable: [LabSurvey.Item] = []
     private var idsEndedWithTheirPods: Set<String> = []
@@ -389,7 +392,7 @@ extension SurveyComparison {
         noteIgnoredRows(of: comparison, impact)
         if let tooManyIgnoredRows = comparison.masked {
             let wasDamagedByCase = impact.hasHit(old)
-            if wasDamagedByCase { return recordAsUnchecked(old, because: tooManyIgnoredRows) }
+            if wasDamagedByCase { return add(ItemFinding(item: old, doubt: .masked(tooManyIgnoredRows))) }
             allowances.append(
                 "In `\(old.label)`, \(tooManyIgnoredRows.words). Damage to them is not noticed.")
         }
@@ -421,16 +424,7 @@ extension SurveyComparison {
 
 extension SurveyComparison {
     private mutating func findLostCachesAndBackups(_ impact: Impact) {
-        for loss in impact.lostCachesAndBackups {
-            let isAllowedByUser = allowed.cover(loss.finding.item)
-            let needsOnlyWarning = !loss.failsCase
-            // A loss that the user has allowed does not even need a warning.
-            if needsOnlyWarning, !isAllowedByUser {
-                tolerated.append(loss.finding)
-            } else {
-                add(loss.finding)
-            }
-        }
+        for loss in impact.lostCachesAndBackups { add(loss.finding, isHarmless: !loss.failsCase) }
     }
 
     /// Changes from before the fault do not count, nor do changes that also happen in a quiet run.
@@ -472,71 +466,86 @@ extension SurveyComparison {
             outdatedDeclarations[server.label] = entries.sorted()
             usedDeclarations.formUnion(entries)
             let isDataLossAllowed = damagedFiles.allSatisfy(allowed.cover)
-            if isDataLossAllowed { serversAllowedToLoseData.insert(server.label) }
+            if isDataLossAllowed { entriesAllowingAllLoss[server.label] = entries.sorted() }
         }
     }
 }
 
 // MARK: - Putting each finding into its list
 
+/// A finding about an item, with what only the whole comparison knows of it.
+private struct PlacedFinding: Finding {
+    let finding: SurveyComparison.ItemFinding
+    let isInBase: Bool
+    let isHarmless: Bool
+    /// The entries that allow the item's server to lose all its data.
+    let entriesOfServer: [String]
+
+    var subject: String { finding.item.label }
+    var isCertain: Bool { finding.doubt == nil }
+
+    func entries(among declared: Declarations) -> [String] {
+        let ofItem = declared.covering(finding.item) + entriesOfServer
+        guard ofItem.isEmpty else { return ofItem }
+        for aspects in aspectsToAllow {
+            let entries = aspects.map { declared.covering($0, of: finding.item) }
+            if !entries.contains([]) { return entries.flatMap(\.self) }
+        }
+        return []
+    }
+
+    /// Each of these lists allows the finding, if the user has an entry for every aspect in it.
+    private var aspectsToAllow: [[Aspect]] {
+        // If a finding lists no changes, the item's content could not be checked. Treat that content as changed.
+        let changed = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
+        switch finding.doubt {
+        case .masked(let masked) where !masked.columns.isEmpty:
+            return [masked.columns.map(Aspect.column), changed]
+        // The rows of a large table were only counted, which `db: only values of table events` accepts.
+        case .onlyCounted where finding.item.kind == .table: return [changed, [.values]]
+        default: return [changed]
+        }
+    }
+}
+
 extension SurveyComparison {
     private mutating func add(_ findings: [ItemFinding]) {
         for finding in findings { add(finding) }
     }
 
-    /// Adds a finding to exactly one list, which decides how it affects the verdict.
-    private mutating func add(_ finding: ItemFinding) {
-        let isCertainDifference = finding.doubt == nil
-        let hasNoKnownChange = finding.changes.isEmpty
-        if allows(finding) {
-            declared.append(finding)
-        } else if isEphemeral(finding.item) {
-            tolerated.append(finding)
-        } else if isCertainDifference {
-            differences.append(finding)
-        } else if hasNoKnownChange, baselines.cover(finding.item) {
-            checked.append(finding)
-        } else {
-            unseen.append(finding)
-        }
-    }
-
-    private mutating func recordAsUnchecked(_ item: LabSurvey.Item, because masked: Masked) {
-        let finding = ItemFinding(item: item, doubt: .masked(masked))
-        let columns = masked.columns.map(Aspect.column)
-        let areColumnsAllowed = !columns.isEmpty && columns.allSatisfy { allows($0, of: item) }
-        if areColumnsAllowed {
-            declared.append(finding)
-        } else {
-            add(finding)
-        }
-    }
-
-    private mutating func noteHarmlessLoss(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
-        guard impact.hasHit(item), !allows(item) else { return }
-        excused.append(ItemFinding(item: item, changes: [loss]))
-    }
-
-    /// The entries that match are added to ``usedDeclarations``, here and in the two functions below.
-    private mutating func allows(_ finding: ItemFinding) -> Bool {
+    /// Adds a finding to the one list that its fate names.
+    private mutating func add(_ finding: ItemFinding, isInBase: Bool = false, isHarmless: Bool = false) {
         let item = finding.item
-        if allows(item) { return true }
-        // If a finding lists no changes, the item's content could not be checked. Treat that content as changed.
-        let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
-        if aspects.allSatisfy({ allows($0, of: item) }) { return true }
-        // In a large table, the rows were only counted, so their values are unchecked. The user can accept that with a
-        // `mayDiffer` entry such as `db: only values of table events`.
-        let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
-        return isLargeTable && allows(.values, of: item)
+        let isEphemeral = isEphemeral(item)
+        let isCheckedByCommand = finding.doubt != nil && finding.changes.isEmpty && baselines.cover(item)
+        let placed = PlacedFinding(
+            finding: finding, isInBase: isInBase, isHarmless: isHarmless || isEphemeral || isCheckedByCommand,
+            entriesOfServer: item.server.flatMap { entriesAllowingAllLoss[$0] } ?? [])
+
+        let fate = Fate(of: placed, among: allowed)
+        usedDeclarations.formUnion(fate.entries)
+        switch fate {
+        case .inBase: excused.append(finding)
+        case .declared: declared.append(finding)
+        case .harmless:
+            if isHarmless || isEphemeral { tolerated.append(finding) } else { checked.append(finding) }
+        case .unchecked: unseen.append(finding)
+        case .harm: differences.append(finding)
+        }
     }
 
+    /// A loss that the user has allowed does not even need a warning.
+    private mutating func noteHarmlessLoss(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
+        if impact.hasHit(item), !allows(item) {
+            add(ItemFinding(item: item, changes: [loss]), isInBase: true)
+        }
+    }
+
+    /// The entries that match are added to ``usedDeclarations``, here and in the next function.
     private mutating func allows(_ item: LabSurvey.Item) -> Bool {
         let entries = allowed.covering(item)
         usedDeclarations.formUnion(entries)
-        if !entries.isEmpty { return true }
-        // An item such as a table may also differ if its server is allowed to lose all its data.
-        guard let server = item.server else { return false }
-        return serversAllowedToLoseData.contains(server)
+        return !entries.isEmpty || item.server.flatMap { entriesAllowingAllLoss[$0] } != nil
     }
 
     private mutating func allows(_ aspect: Aspect, of item: LabSurvey.Item) -> Bool {

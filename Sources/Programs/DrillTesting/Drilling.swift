@@ -1,7 +1,8 @@
 import Apply
+import DrillEngine
 public import DrillKit
+import DrillManifest
 import DrillRunner
-import Environments
 import Evidence
 import Foundation
 public import Testing

@@ -1,9 +1,11 @@
+import DrillEngine
+import DrillLab
+import DrillManifest
 import DrillRunner
-import Environments
 import Evidence
 import Foundation
 import Machines
-import ManifestLab
+import Provisioning
 import Synchronization
 import Testing
 

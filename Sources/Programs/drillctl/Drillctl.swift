@@ -1,6 +1,6 @@
 import ArgumentParser
 import Basics
-import Environments
+import DrillEngine
 import Evidence
 import Foundation
 import Gate

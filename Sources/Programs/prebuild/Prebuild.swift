@@ -1,5 +1,6 @@
+import DrillEngine
+import DrillManifest
 import DrillRunner
-import Environments
 import Foundation
 
 /// `prebuild` puts the checkpoint of the chosen profile into the cache.

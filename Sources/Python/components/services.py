@@ -409,7 +409,7 @@ def errors(place: Place, since: float) -> Iterator[Json]:
                 output = own_output(place, name, since)
             else:
                 output = place.log(engines.get(name, "docker"), "logs", "--tail", LINES, name)
-            yield {"name": state["name"], "hasDied": True, "output": output}
+            yield {"name": state["name"], "shortName": name, "hasDied": True, "output": output}
     for meta, status, has_died in suspect_containers(place):
         if not status.get("ready"):
             command = [*place.kubectl, "logs", "-n", meta["namespace"], meta["name"], "-c", status["name"]]
@@ -418,7 +418,8 @@ def errors(place: Place, since: float) -> Iterator[Json]:
             waiting = status["state"].get("waiting", {})
             output = place.ask(*command, "--tail", LINES) or waiting.get("message") or waiting.get("reason", "")
             name = f"container {status['name']} of pod {meta['namespace']}/{meta['name']}"
-            yield {"name": name, "hasDied": has_died and "running" not in status["state"], "output": output}
+            is_down = has_died and "running" not in status["state"]
+            yield {"name": name, "shortName": status["name"], "hasDied": is_down, "output": output}
 
 
 def main(name: str, timeout: str, verb: str, period: str = "0") -> None:

@@ -1,7 +1,7 @@
 """The commands that drillctl runs.
 
 deploy [DRILL-FILE...] reads the project's settings as JSON, and gives the lab the project as it is now
-before-change          notes the faults that the lab has already
+faults                 prints the faults of the routes and the Services as JSON, or null if Traefik does not answer
 follow GRACE SECONDS PURPOSE
                        follows the rollout, and prints the findings as JSON
 images                 prints the images that the last `deploy` has replaced, and all that are in use, as JSON
@@ -19,12 +19,14 @@ import json
 import os
 import sys
 import time
+from enum import StrEnum
 
 from . import (
     access,
     bad_commit,
     causes,
     events,
+    faults,
     images,
     ingress,
     leases,
@@ -39,9 +41,22 @@ from . import (
     tofu,
     volumes,
 )
-from .comparison import Comparison, Purpose, before_change, version
 from .kube import Failure, Kube, Object, dig, eventually, path_of
-from .project import ARGO, Project, if_changed, recall, remembered
+from .project import ARGO, Project, digest, if_changed, recall, remembered
+
+
+class Purpose(StrEnum):
+    """GitOps.swift explains these."""
+
+    START = "start"
+    CHANGE = "change"
+    SAVE = "save"
+
+
+def version() -> str:
+    """A digest of all that the user has given the lab."""
+    built = {name: image["version"] for name, image in recall("own images").items()}
+    return digest([{path: one["tree"] for path, one in recall("pushed").items()}, recall("archives"), built])
 
 
 def look(
@@ -50,12 +65,11 @@ def look(
     items: list[Object],
     outdated: dict[str, str | None],
     helps: bool,
-    comparison: Comparison | None = None,
+    purpose: Purpose = Purpose.START,
 ) -> status.Findings:
     """Judges the roots and the Applications, and once they are healthy, their pages and their access to Vault.
 
     Only if it `helps` does it change anything: it then gives pods the images and the Secrets that they wait for.
-    Only a change has a `comparison`.
     """
     findings, pods = status.Findings(), kube.all("v1", "Pod")
     for error in tofu.errors():
@@ -91,20 +105,23 @@ def look(
         # These say why, where an app's own request only learns that it was denied.
         subjects = [refusal.partition(": ")[0] for refusal in refusals]
         findings.failing = refusals + [line for line in findings.failing if not any(one in line for one in subjects)]
-    if comparison:
+    is_change = purpose != Purpose.START
+    if is_change:
         applications = [
             one for one in judged if one["kind"] == "Application" and one["metadata"]["name"] not in awaiting
         ]
         operations = [status.last_operation(one, outdated.get(one["metadata"]["uid"])) for one in applications]
         events.judge(kube, applications, operations, pods, findings)
         repeats.judge(applications, operations, pods, refusals, findings)
-        comparison.begin_round()
     if not findings.problems:
-        if comparison:
-            comparison.await_traefik()
+        if is_change:
+            faults.await_traefik(kube)
         findings.failing, notes = ingress.check(kube)
-        if comparison:
-            comparison.judge(pods, findings)
+        try:
+            # `apply` runs the jobs, so it need not look for those that could not start.
+            findings.faults = faults.read(kube, pods, with_jobs=purpose == Purpose.SAVE) if is_change else None
+        except faults.NO_ANSWER as error:
+            findings.failing.append(f"Traefik or a page does not answer: {error}")
         findings.notes += not_yet_said(notes) if helps and not findings.failing else []
     return findings
 
@@ -118,13 +135,12 @@ def not_yet_said(notes: list[str]) -> list[str]:
 
 def follow(kube: Kube, project: Project, grace: float, seconds: float, purpose: Purpose) -> None:
     """Ends when all is healthy, Git is rejected, an error is certain or has lasted for `grace`, or the time is over."""
-    comparison = None if purpose == Purpose.START else Comparison(kube, purpose)
     began = last_good = time.monotonic()
     while True:
         items = sync.advance(kube, project)
         servers.retry(kube, project, items)
         outdated = {uid: last["outdated"] for uid, last in recall("refreshed").items()}
-        findings = look(kube, project, items, outdated, helps=True, comparison=comparison)
+        findings = look(kube, project, items, outdated, helps=True, purpose=purpose)
         now = time.monotonic()
         # Until Argo CD has applied this save, an error belongs to the one before.
         if not findings.failing or findings.is_incomplete or findings.awaits_sync:
@@ -137,10 +153,16 @@ def follow(kube: Kube, project: Project, grace: float, seconds: float, purpose: 
     images.keep_pulled(kube, project)
     if hosts := ingress.hosts(kube):
         if_changed("hosts", hosts, lambda: node.certify(hosts))
-    if comparison:
-        comparison.conclude(findings, has_failed)
-    answer = {"problems": findings.problems, "notes": findings.notes, "hosts": hosts, "version": version()}
-    json.dump(answer | {"hasFailed": has_failed, "isCertain": findings.is_certain}, sys.stdout)
+    answer: Object = {"problems": findings.problems, "notes": findings.notes, "hosts": hosts, "version": version()}
+    answer |= {"hasFailed": has_failed, "isCertain": findings.is_certain, "faults": findings.faults}
+    json.dump(answer | {"lacksOperator": findings.lacks_operator}, sys.stdout)
+
+
+def present_faults(kube: Kube) -> Object | None:
+    try:
+        return faults.read(kube, kube.all("v1", "Pod"), with_jobs=False)
+    except faults.NO_ANSWER:
+        return None
 
 
 def check(kube: Kube, project: Project) -> None:
@@ -184,8 +206,8 @@ def main(command: str, *arguments: str) -> None:
             settings.clear()
             settings.update(json.load(sys.stdin))
         deploy(Kube(), Project(settings), drill_files=arguments)
-    elif command == "before-change":
-        before_change(Kube())
+    elif command == "faults":
+        json.dump(present_faults(Kube()), sys.stdout)
     elif command == "follow":
         grace, seconds, purpose = arguments
         follow(Kube(), Project(recall("project")), float(grace), float(seconds), Purpose(purpose))

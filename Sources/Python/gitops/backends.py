@@ -47,7 +47,7 @@ def number(pod: Object, port: int | str) -> int | None:
     )
 
 
-def shared_ports(services: list[Object], pods: list[Object]) -> Iterator[tuple[str, dict[str, Address]]]:
+def shared_ports(services: list[Object], pods: list[Object]) -> Iterator[tuple[str, int, dict[str, Address]]]:
     """Each port that has several pods, with their addresses. The endpoints would be a moment behind the pods."""
     for service in services:
         # The clients of a headless Service choose their pod.
@@ -58,18 +58,13 @@ def shared_ports(services: list[Object], pods: list[Object]) -> Iterator[tuple[s
             targets = ((pod, number(pod, port["targetPort"])) for pod in selected)
             addresses = {pod["metadata"]["name"]: (pod["status"]["podIP"], at) for pod, at in targets if at}
             if len(addresses) > 1:
-                yield f"port {port['port']} of Service {name_of(service)}", addresses
+                yield name_of(service), port["port"], addresses
 
 
-def faults(services: list[Object], pods: list[Object]) -> dict[str, str]:
-    ports = dict(shared_ports(services, pods))
-    refused = refusing([one for addresses in ports.values() for one in addresses.values()]) if ports else set()
-    found = {}
-    for port, addresses in ports.items():
+def faults(services: list[Object], pods: list[Object]) -> Iterator[Object]:
+    ports = list(shared_ports(services, pods))
+    refused = refusing([one for *_, addresses in ports for one in addresses.values()]) if ports else set()
+    for service, port, addresses in ports:
         closed = sorted(pod for pod, address in addresses.items() if address in refused)
         if 0 < len(closed) < len(addresses):
-            found[port] = (
-                f"{port} leads to {len(addresses)} pods, and is refused by {', '.join(closed)}; "
-                "check its selector and the pods' labels"
-            )
-    return found
+            yield {"refusingPods": {"service": service, "port": port, "count": len(addresses), "refusing": closed}}

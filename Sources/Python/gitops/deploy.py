@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from pathlib import Path
 
-from . import admission, comparison, images, node, objects, postgres, releases, repositories, servers, sync, vault
+from . import admission, images, node, objects, postgres, releases, repositories, servers, sync, vault
 from .kube import Kube, eventually
 from .project import LAB, Project, if_changed
 
@@ -36,6 +36,5 @@ def deploy(kube: Kube, project: Project, drill_files: Sequence[str]) -> None:
     sync.begin_save(kube)
     images.restart_pods(kube, loaded)
     repositories.push_all(project, drill_files)
-    comparison.after_push()
     objects.apply_changed(kube, "roots", roots)
     sync.advance(kube, project)

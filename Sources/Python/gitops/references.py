@@ -22,10 +22,6 @@ class Reference:
     def is_setting(self) -> bool:
         return self.kind in SETTINGS.values()
 
-    @property
-    def lack(self) -> str:
-        return f"{self.kind} {self.name} " + (f"has no key {self.key}" if self.key else "does not exist")
-
     def find(self, kube: Kube, namespace: str) -> Object | None:
         if self.kind == "PriorityClass":
             return kube.find(new("scheduling.k8s.io/v1", self.kind, self.name))
@@ -56,10 +52,10 @@ def missing(kube: Kube, namespace: str, spec: Object) -> list[Reference]:
     return sorted(lacking)
 
 
-def stuck_jobs(kube: Kube) -> Iterator[str]:
-    """A line for each CronJob whose next pod could not start. No event tells that before its time."""
+def stuck_jobs(kube: Kube) -> Iterator[Object]:
+    """Each CronJob whose next pod could not start. No event tells that before its time."""
     for job in kube.all("batch/v1", "CronJob"):
         namespace, name = job["metadata"]["namespace"], job["metadata"]["name"]
         if not job["spec"].get("suspend"):
             for one in missing(kube, namespace, dig(job, "spec", "jobTemplate", "spec", "template", "spec")):
-                yield f"CronJob {namespace}/{name} cannot start its pod: {one.lack}"
+                yield {"stuckJob": {"job": f"{namespace}/{name}", "kind": one.kind, "name": one.name, "key": one.key}}

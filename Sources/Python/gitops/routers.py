@@ -17,7 +17,7 @@ def version(kube: Kube) -> str:
     return digest([item["metadata"]["resourceVersion"] for kind in kinds for item in kube.all(*kind)])
 
 
-def without_service(kube: Kube, services: list[Object]) -> Iterator[str]:
+def without_service(kube: Kube, services: list[Object]) -> Iterator[Object]:
     """Traefik does not even list a route whose Service or port is missing."""
     specs = {name_of(service): service["spec"] for service in services}
     for item in (item for kind in ROUTES for item in kube.all(*kind)):
@@ -29,7 +29,8 @@ def without_service(kube: Kube, services: list[Object]) -> Iterator[str]:
                 port = dig(target, "port", "number") or dig(target, "port", "name") or target.get("port")
                 ports = {str(one.get(key)) for one in dig(specs, name, "ports") or [] for key in ("port", "name")}
                 if str(port) not in ports and dig(specs, name, "type") != "ExternalName":
-                    yield f"{item['kind']} {name_of(item)} names port {port} of Service {name}, which does not exist"
+                    route = {"kind": item["kind"], "route": name_of(item)}
+                    yield {"missingPort": route | {"service": name, "port": str(port)}}
 
 
 def qualified(name: str, user: str) -> str:
@@ -45,10 +46,10 @@ class Routers:
     def read() -> "Routers":
         return Routers(json.load(ingress.get("pi1", "/api/rawdata", 18080)))
 
-    def disabled(self) -> Iterator[str]:
+    def disabled(self) -> Iterator[Object]:
         for name, router in sorted(self.routers.items()):
             if router.get("status") == "disabled" and "@kubernetes" in name:
-                yield f"Traefik has disabled the route {router.get('rule')}: {ingress.explained(router['error'][0])}"
+                yield {"disabledRoute": {"rule": router.get("rule", ""), "error": router["error"][0]}}
 
     def most_servers(self, host: str) -> int:
         """The most pods behind one route of a host."""

@@ -14,7 +14,6 @@ REFRESH = {
 
 #: The groups whose kinds are the same in every cluster, and those of Traefik.
 BUILT_IN = re.compile(r"[a-z]+|traefik\.io|(?!gateway\.|snapshot\.|autoscaling\.).*\.k8s\.io")
-#: ChangeBlame.swift looks for these words.
 NO_SUCH_KIND = "the cluster has no such kind"
 
 
@@ -33,6 +32,10 @@ class Findings:
     awaits_sync: bool = False
     #: Whether no wait can help any more.
     is_certain: bool = False
+    #: Whether Git has an object of a kind that only an operator would add to the cluster.
+    lacks_operator: bool = False
+    #: The faults of routes and Services, if the Applications were healthy enough to look for them.
+    faults: Object | None = None
 
     @property
     def problems(self) -> list[str]:
@@ -93,9 +96,14 @@ def shortened(message: str) -> str:
     return message if len(message) <= 280 else f"{message[:100]} … {message[-175:]}"
 
 
-def advice_on_kind(result: Object) -> str:
+def needs_operator(result: Object) -> bool:
     """A kind of a built-in group is misspelt, or has a version that Kubernetes has dropped."""
-    if shortened(result["message"]) != NO_SUCH_KIND or BUILT_IN.fullmatch(result.get("group") or "core"):
+    is_unknown = result.get("status") == "SyncFailed" and shortened(result["message"]) == NO_SUCH_KIND
+    return is_unknown and not BUILT_IN.fullmatch(result.get("group") or "core")
+
+
+def advice_on_kind(result: Object) -> str:
+    if not needs_operator(result):
         return ""
     kind = "/".join(result[key] for key in ("group", "version", "kind"))
     return f"; if production has its operator, add `{kind}` under `kinds` in stand-ins.yml"
@@ -198,6 +206,7 @@ def judge(item: Object, operation: Object, pods: list[Object], findings: Finding
         findings.waiting.append(f"{name}: Argo CD has not compared it with Git yet")
     elif error := rejection(item, operation):
         findings.rejected.append(f"{name}: {error}")
+        findings.lacks_operator |= any(map(needs_operator, dig(operation, "syncResult", "resources") or []))
     elif item["kind"] == "Application":
         results = dig(operation, "syncResult", "resources") or []
         if pruned := sorted({*had} - {*map(label, resources(item))}):

@@ -3,6 +3,7 @@
 import contextlib
 import json
 import socket
+import sys
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple, TypeVar
@@ -11,11 +12,19 @@ Json = dict[str, Any]
 Given = TypeVar("Given")
 Result = TypeVar("Result")
 TOO_LATE = "no answer in time"
+DEBIAN_PACKAGES = "/usr/lib/python3/dist-packages"
 
 
 class Port(NamedTuple):
     machine: str
     number: int
+
+
+def debian_module(name: str) -> Any:
+    """Imports a library of the host, as `import` does. Python runs here without its site packages."""
+    if DEBIAN_PACKAGES not in sys.path:
+        sys.path.append(DEBIAN_PACKAGES)
+    return __import__(name)
 
 
 def in_parallel(work: Callable[[Given], Result], things: Iterable[Given], most: int = 32) -> list[Result]:
@@ -28,6 +37,10 @@ def in_words(error: Exception) -> str:
     if isinstance(error, TimeoutError):
         return TOO_LATE
     return str(getattr(error, "strerror", None) or "no valid answer").lower()
+
+
+def lateness(words: str) -> Json:
+    return {"isLate": True} if words == TOO_LATE else {}
 
 
 class Asking:
@@ -46,6 +59,8 @@ class Asking:
         self.view: Json = {}
         self.answers: list[Json] = []
         self.unasked: list[Json] = []
+        # For each machine with a Traefik, the ways into its cluster.
+        self.ways: Json = {}
 
     def questions(self, topic: str, choose: Callable[[], Iterable[Any]]) -> list[Any]:
         """The questions of the base on a topic. They are kept as JSON."""
@@ -58,7 +73,7 @@ class Asking:
         """Reports an Answer, from a port or from a place."""
         place = {"place": where.machine, "port": where.number} if isinstance(where, Port) else {"place": where}
         answer = {"kind": kind, "name": name, "outcome": outcome, "said": said, "matters": True, "grants": []}
-        self.answers.append(answer | place | more)
+        self.answers.append(answer | place | lateness(said) | more)
 
     def admit(self, port: Port, deeds: list[str]) -> None:
         """Reports what a stranger can do at a port, in words such as `log in as root`."""
@@ -71,7 +86,7 @@ class Asking:
             yield
         except Exception as error:
             reason = in_words(error) if isinstance(error, OSError) else type(error).__name__
-            self.unasked.append({"kind": kind, "place": place or self.place, "reason": reason})
+            self.unasked.append({"kind": kind, "place": place or self.place, "reason": reason} | lateness(reason))
 
     def connect(self, port: Port, seconds: float = 3) -> socket.socket:
         """No name is ever looked up, so a link or a setting cannot lead to anything but the lab's machines."""
@@ -83,4 +98,4 @@ class Asking:
 
     def reply(self) -> Json:
         texts = {"chosen": json.dumps(self.chosen), "view": json.dumps(self.view)}
-        return {"answers": self.answers, "unasked": self.unasked, **texts}
+        return {"answers": self.answers, "unasked": self.unasked, "ways": self.ways, **texts}

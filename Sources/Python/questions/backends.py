@@ -2,12 +2,25 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
-import address_lists
 import web_sites
 from asking import Json, in_parallel
-from ways import Way
+
+
+class App(NamedTuple):
+    """What answers somewhere."""
+
+    # Each Service and workload with these pods, with their port.
+    targets: list[tuple[str, int]]
+    # As `NAMESPACE/NAME`.
+    workloads: list[str]
+
+    def way(self, name: str, filters: list[Json], services: Iterable[str] = ()) -> Json:
+        """A way to it, perhaps through some services of Traefik. ClusterWays.swift describes the fields."""
+        app = [{"name": one} for one in services] + [{"name": one, "port": port} for one, port in self.targets]
+        return {"name": name, "app": app, "workloads": self.workloads, "filters": filters}
 
 
 def name_of(item: Json) -> str:
@@ -20,10 +33,9 @@ def workload_of(pod: Json) -> str:
     return f"{pod['metadata']['namespace']}/{name}"
 
 
-def joined(name: str, parts: list[Way]) -> Way:
-    """A way to all apps of some others."""
-    app, workloads = {one for part in parts for one in part.app}, {one for part in parts for one in part.workloads}
-    return Way(name, sorted(app), sorted(workloads))
+def joined(parts: list[App]) -> App:
+    targets = {one for part in parts for one in part.targets}
+    return App(sorted(targets, key=str), sorted({one for part in parts for one in part.workloads}))
 
 
 def is_tcp(port: Json) -> bool:
@@ -35,7 +47,7 @@ class Backends:
         pods, self.services, slices = in_parallel(web_sites.objects, ["pods", "services", "endpointslices"])
         # A pod on its way out may belong to a workload that was renamed.
         self.pods = {name_of(pod): pod for pod in pods if not pod["metadata"].get("deletionTimestamp")}
-        self.by_address: dict[str, list[Way]] = defaultdict(list)
+        self.by_address: dict[str, list[App]] = defaultdict(list)
         # By the name of a Service and that of its port, each pod with its address and its port.
         self.targets: dict[tuple[str, str], list[tuple[Json | None, str, int]]] = defaultdict(list)
         for item in slices:
@@ -52,16 +64,16 @@ class Backends:
             workloads = [workload_of(pod)] if pod else []
             for port in item.get("ports") or []:
                 number, address = port.get("port"), f"{endpoint['addresses'][0]}:{port.get('port')}"
-                app = [f"{name}:{number}" for name in [f"Service {service}", *workloads]]
-                self.by_address[address].append(Way(address, app, workloads))
+                targets = [(name, number) for name in [f"Service {service}", *workloads]]
+                self.by_address[address].append(App(targets, workloads))
                 self.targets[service, port.get("name", "")].append((pod, address, number))
 
-    def behind(self, service: Json, port: Json) -> list[Way]:
+    def behind(self, service: Json, port: Json) -> list[App]:
         targets = self.targets[name_of(service), port.get("name", "")]
         return [one for _, address, _ in targets for one in self.by_address[address]]
 
-    def at(self, name: str, addresses: list[str]) -> Way:
-        return joined(name, [one for address in addresses for one in self.by_address[address]])
+    def at(self, addresses: list[str]) -> App:
+        return joined([one for address in addresses for one in self.by_address[address]])
 
     @property
     def images(self) -> dict[str, list[str]]:
@@ -70,22 +82,24 @@ class Backends:
             for pod in self.pods.values()
         }
 
-    def ports_of_services(self) -> Iterator[Way]:
+    def ports_of_services(self) -> Iterator[Json]:
         """Kubernetes may choose the number of a node port, so each is named by its Service's own port."""
         for service in self.services:
             spec = service["spec"]
             allowed = spec.get("loadBalancerSourceRanges")
             for port in filter(is_tcp, spec.get("ports", [])):
-                way, title = joined("", self.behind(service, port)), f"for port {port['port']} of {name_of(service)}"
+                app, title = joined(self.behind(service, port)), f"for port {port['port']} of {name_of(service)}"
                 if spec.get("type") == "LoadBalancer":
-                    yield way._replace(name=f"load balancer {title}", clients=allowed or address_lists.EVERYONE)
+                    yield app.way(
+                        f"load balancer {title}", [{"kind": "addressList", "allows": allowed}] if allowed else []
+                    )
                 # A load balancer has a node port too, to which its list does not apply.
                 if port.get("nodePort") and (spec["type"] == "NodePort" or allowed):
-                    yield way._replace(name=f"node port {title}")
+                    yield app.way(f"node port {title}", [])
                 if spec.get("externalIPs"):
-                    yield way._replace(name=f"external address {title}")
+                    yield app.way(f"external address {title}", [])
 
-    def ports_of_pods(self) -> Iterator[Way]:
+    def ports_of_pods(self) -> Iterator[Json]:
         """A pod in its node's network need not declare its ports, so those that Services name count too."""
         found = {
             (workload_of(pod), port["hostPort"]): port["containerPort"]
@@ -98,4 +112,4 @@ class Backends:
             if pod and pod["spec"].get("hostNetwork"):
                 found[workload_of(pod), number] = number
         for (workload, outside), inside in found.items():
-            yield Way(f"host port {outside} of {workload}", [f"{workload}:{inside}"], [workload])
+            yield App([(workload, inside)], [workload]).way(f"host port {outside} of {workload}", [])

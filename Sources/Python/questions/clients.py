@@ -4,9 +4,9 @@ from collections.abc import Callable
 
 import chains
 import connections
-import dns
 import keys
 import mysql_login
+import name_server
 import pages
 import postgres_login
 import protocols
@@ -21,7 +21,7 @@ from asking import Asking, Port, in_parallel
 
 # The questions for each protocol, with the kind of their answers.
 QUESTIONS: dict[str, list[tuple[str, Callable[[Asking, Port], None]]]] = {
-    "dns": [("name", dns.ask)],
+    "dns": [("name", name_server.ask)],
     "smtp": [("recipient", smtp.ask_recipients), ("stranger", smtp.ask_relay)],
     "postgres": [("stranger", postgres_login.ask)],
     "mysql": [("stranger", mysql_login.ask)],

@@ -2,17 +2,14 @@
 
 import base64
 import http.client
-import sys
 import urllib.request
 from http.cookiejar import CookieJar
 from urllib.parse import quote_plus, urlsplit
 
 import web
-from asking import Asking, Json
+from asking import Asking, Json, debian_module
 from web import Page
 
-# Python runs here without its site packages. Debian's python3-mechanize is in this folder.
-DEBIAN_PACKAGES = "/usr/lib/python3/dist-packages"
 MOST_LETTERS = 120
 
 
@@ -26,12 +23,7 @@ class Refused(Exception):
 
 def filled_form(page: Page, user: str, password: str) -> tuple[str, web.Form] | None:
     """The address and the content of the first form that asks for one password, with its hidden fields."""
-    if DEBIAN_PACKAGES not in sys.path:
-        sys.path.append(DEBIAN_PACKAGES)
-    try:
-        import mechanize
-    except ImportError:
-        raise Refused("nothing, since this host lacks python3-mechanize: run `drillctl setup`", page) from None
+    mechanize = debian_module("mechanize")
     browser = mechanize.Browser()
     browser.set_response(mechanize.make_response(page.text, [("Content-Type", "text/html; charset=utf-8")], page.url))
     for form in browser.forms():

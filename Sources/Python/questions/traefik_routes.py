@@ -4,19 +4,33 @@ import contextlib
 import http.client
 import json
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
-import address_lists
+import traefik_rules
 from asking import Asking, Json, Port
 from backends import Backends
-from ways import Way
 
 # The request header that each stand-in sets, also that of a plugin.
 STAND_IN = "X-Stand-In"
-# A real middleware counts by what it does, so it may get another name.
 LOGINS = {"basicAuth", "digestAuth", "forwardAuth"}
 LISTS_OF_ADDRESSES = {"ipAllowList", "ipWhiteList"}
+
+
+class Route(NamedTuple):
+    """ClusterWays.swift describes the fields."""
+
+    way: Json
+    scheme: str
+    port: int
+    rule: str
+    priority: list[int]
+    redirects: list[Json]
+
+    def as_json(self) -> Json:
+        rule = [[one.as_json() for one in alternative] for alternative in traefik_rules.alternatives(self.rule)]
+        return self._asdict() | {"rule": rule}
 
 
 def api(asking: Asking, port: Port, path: str) -> str | None:
@@ -55,35 +69,32 @@ class Settings:
                 waiting += [qualified(one, name) for one in inner]
         return found
 
-    def is_stand_in(self, middleware: str) -> bool:
-        own = self.all.get("middlewares", {}).get(middleware, {})
-        return STAND_IN in own.get("headers", {}).get("customRequestHeaders", {})
-
     def lines(self, name: str) -> list[list[str]]:
         """Each way from an entry point to a router, as the names of the routers."""
         parents = self.all["routers"][name].get("parentRefs", [])
         return [[*line, name] for parent in parents for line in self.lines(qualified(parent, name))] or [[name]]
 
-    def way_to(self, services: Json, name: str, middlewares: Json) -> Way:
+    def way_to(self, services: Json, name: str, filters: list[Json]) -> Json:
         servers = [one for own in services.values() for one in own.get("loadBalancer", {}).get("servers", [])]
-        way = self.backends.at(name, [one.get("address") or urlsplit(one.get("url", "")).netloc for one in servers])
-        return way._replace(app=[*services, *way.app], clients=clients_of(middlewares.values()))
+        app = self.backends.at([one.get("address") or urlsplit(one.get("url", "")).netloc for one in servers])
+        return app.way(name, filters, services)
 
-    def routes_of(self, line: list[str]) -> Iterator[Way]:
+    def routes_of(self, line: list[str]) -> Iterator[Route]:
         routers = [self.all["routers"][name] for name in line]
         services = self.reached("services", [routers[-1]["service"]], line[-1])
         middlewares: Json = {}
         for name, user in [*zip(line, routers, strict=True), *services.items()]:
             middlewares |= self.reached("middlewares", user.get("middlewares", []), name)
-        guards = ["a login"] * any(one.keys() & LOGINS for one in middlewares.values())
-        guards += [f"middleware {name}" for name in middlewares if self.is_stand_in(name)]
+        filters = [{"name": name} | found for name, one in middlewares.items() for found in filters_of(one)]
         # The lab makes TLS options for each name in stand-ins.yml, and they may ask for a client's certificate.
-        if (options := routers[0].get("tls", {}).get("options")) and self.is_stand_in(qualified(options, line[0])):
-            guards.append(f"TLS options {qualified(options, line[0])}")
+        if options := routers[0].get("tls", {}).get("options"):
+            name = qualified(options, line[0])
+            filters += [{"name": name, "kind": "tlsStandIn"}] * is_stand_in(
+                self.all.get("middlewares", {}).get(name, {})
+            )
         for entry_point in routers[0].get("using", []):
-            yield self.way_to(services, line[-1], middlewares)._replace(
-                guards=guards,
-                named=[f"middleware {name}" for name, one in middlewares.items() if is_real_guard(one)],
+            yield Route(
+                self.way_to(services, line[-1], filters),
                 scheme="https" if "tls" in routers[0] else "http",
                 port=self.ports[entry_point],
                 rule=" && ".join(f"({router['rule']})" for router in routers),
@@ -91,36 +102,40 @@ class Settings:
                 redirects=list(filter(None, map(redirect_of, middlewares.values()))),
             )
 
-    def routes(self) -> Iterator[Way]:
+    def routes(self) -> Iterator[Route]:
         routers = self.all.get("routers", {})
         for name in routers:
             if "service" in routers[name] and routers[name].get("status") != "disabled":
                 for line in self.lines(name):
                     yield from self.routes_of(line) if routers[line[0]].get("status") != "disabled" else ()
 
-    def ports_of_tcp(self) -> Iterator[Way]:
+    def ports_of_tcp(self) -> Iterator[Json]:
         """A route for TCP reads no request, so it is like a port."""
         for name, router in self.all.get("tcpRouters", {}).items():
             services = self.reached("tcpServices", [router["service"]], name)
             middlewares = self.reached("tcpMiddlewares", router.get("middlewares", []), name)
             for entry_point in router.get("using", []) if router.get("status") != "disabled" else ():
                 title = f"TCP route {router['rule']} on port {self.ports[entry_point]}"
-                yield self.way_to(services, title, middlewares)
+                yield self.way_to(services, title, [found for one in middlewares.values() for found in filters_of(one)])
 
 
-def clients_of(middlewares: Iterable[Json]) -> list[str]:
-    lists = (one[kind].get("sourceRange", []) for one in middlewares for kind in one.keys() & LISTS_OF_ADDRESSES)
-    return address_lists.passing_all(lists)
+def is_stand_in(middleware: Json) -> bool:
+    return STAND_IN in middleware.get("headers", {}).get("customRequestHeaders", {})
 
 
-def is_real_guard(middleware: Json) -> bool:
-    is_selective = address_lists.newly_admitted(clients_of([middleware]), address_lists.EVERYONE)
-    return bool(is_selective or middleware.keys() & LOGINS)
+def filters_of(middleware: Json) -> Iterator[Json]:
+    """How a middleware may keep a client out. Its users and its other settings are never printed."""
+    if middleware.keys() & LOGINS:
+        yield {"kind": "login"}
+    if is_stand_in(middleware):
+        yield {"kind": "standIn"}
+    for kind in middleware.keys() & LISTS_OF_ADDRESSES:
+        yield {"kind": "addressList", "allows": middleware[kind].get("sourceRange", [])}
 
 
-def redirect_of(middleware: Json) -> list[str] | None:
+def redirect_of(middleware: Json) -> Json | None:
     if own := middleware.get("redirectScheme"):
-        return [r"^\w+", own.get("scheme", "")]
+        return {"pattern": r"^\w+", "replacement": own.get("scheme", "")}
     if own := middleware.get("redirectRegex"):
-        return [own.get("regex", ""), own.get("replacement", "")]
+        return {"pattern": own.get("regex", ""), "replacement": own.get("replacement", "")}
     return None

@@ -18,24 +18,17 @@ MOST_EXAMPLES = 16
 class Request(NamedTuple):
     host: str
     path: str
-    # The other conditions that it meets, such as `method POST`. Without a method, it is a GET.
-    others: frozenset[str] = frozenset()
 
 
 class Condition(NamedTuple):
-    # `host` or `path` with a regular expression, or `other` with the condition's words.
+    # `host` or `path` with a regular expression, `method` with its name, or `other` with the condition's words.
     subject: str
     text: str
     is_wanted: bool = True
 
-    def holds(self, request: Request) -> bool:
-        if self.subject != "other":
-            is_met = bool(re.search(self.text, getattr(request, self.subject)))
-        elif self.text == "method GET":
-            is_met = not any(one.startswith("method ") for one in request.others)
-        else:
-            is_met = self.text in request.others
-        return is_met == self.is_wanted
+    def as_json(self) -> dict[str, Any]:
+        matching = examples(self.text) if self.subject in ("host", "path") else []
+        return {"subject": self.subject, "text": self.text, "isWanted": self.is_wanted, "examples": matching}
 
 
 # A request must meet all conditions of one alternative.
@@ -87,7 +80,7 @@ def condition(matcher: str, value: str) -> Condition:
     }
     if matcher in patterns and examples(patterns[matcher]):
         return Condition(matcher[:4], patterns[matcher])
-    return Condition("other", f"{matcher} {value.upper() if matcher == 'method' else value}")
+    return Condition("method", value.upper()) if matcher == "method" else Condition("other", f"{matcher} {value}")
 
 
 def expanded(node: ast.expr, is_wanted: bool) -> list[Alternative]:
@@ -126,16 +119,6 @@ def alternatives(rule: str) -> list[Alternative]:
         return [(Condition("other", rule),)]
 
 
-def matches(rule: str, request: Request) -> bool:
-    return any(all(one.holds(request) for one in alternative) for alternative in alternatives(rule))
-
-
-def serves(rule: str, host: str) -> bool:
-    """Whether it may match some request to this host."""
-    request = Request(host, "/")
-    return any(all(one.holds(request) for one in own if one.subject == "host") for own in alternatives(rule))
-
-
 def wanted(subject: str, conditions: Iterable[Condition]) -> list[str]:
     return [one.text for one in conditions if one.subject == subject and one.is_wanted]
 
@@ -156,21 +139,3 @@ def front_pages(rule: str) -> list[Request]:
         for host in hosts(alternative)
         for pattern in wanted("path", alternative) or ["/"]
     ]
-
-
-def requests_to(host: str, rules: Iterable[str]) -> list[Request]:
-    """Requests that tell these rules apart, the plainest first."""
-    own = [alternative for rule in rules for alternative in alternatives(rule)]
-    # What one rule excepts may be what another one gets.
-    patterns = {one.text for alternative in own for one in alternative if one.subject == "path"}
-    paths = {"/", "/a", *(as_path(text) for pattern in patterns for text in examples(pattern))}
-    # A pattern such as that for all images also matches below each prefix.
-    floating = (pattern for pattern in patterns if not re.match(r"(\(\?i\))?\^/(\w|\$)", pattern))
-    endings = {as_path(text) for pattern in floating for text in examples(pattern)}
-    paths |= {start.rstrip("/") + ending for start in paths for ending in endings}
-    others = {frozenset(wanted("other", alternative)) - {"method GET"} for alternative in [(), *own]}
-    # Where a rule names GET, a request that writes may take another way.
-    if any(one.text == "method GET" for alternative in own for one in alternative):
-        others.add(frozenset(["method POST"]))
-    found = (Request(host, path, more) for path in paths for more in others)
-    return sorted(found, key=lambda request: (sorted(request.others), len(request.path), request.path))

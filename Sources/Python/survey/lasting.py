@@ -14,11 +14,10 @@ import layouts
 from folders import Entry, Folder, is_passing
 from packages import PackageFiles, defaults, md5, packaged, versions
 from place import Json, Place
+from system_folders import OF_THE_KERNEL, SHARED
 
-# Each folder in one of these belongs to another program or person, and so is reported by itself.
-SHARED = re.compile(r"(/(etc|home|media|mnt|opt|srv|usr(/local|/share)?|var(/lib|/local|/opt|/spool|/www)?))?")
-# These last only until the next boot, or other readers have them.
-LEFT_OUT = re.compile(r"/(dev|proc|run|sys|etc/(cron\.d|crontab|systemd/system/[^/]+\.wants)|var/spool/cron)$")
+# Other readers have these.
+LEFT_OUT = re.compile(r"/(etc/(cron\.d|crontab|systemd/system/[^/]+\.wants)|var/spool/cron)$")
 # In these folders, the system makes only links and a few indexes. Any other file is a package's or the user's.
 INDEXED = re.compile(r"/(etc/(alternatives|rc.\.d|ssl/certs)|usr/share/(doc|info|man|mime))$")
 INDEXES = re.compile(r"/etc/ssl/certs/(ca-certificates\.crt|java/cacerts)$|/usr/share/(info/dir|mime/(?!packages/))")
@@ -73,7 +72,7 @@ class LastingFolder(Folder):
     def leaves_out(self, path: str, is_folder: bool) -> bool:
         if not is_folder and path in packaged() and path not in defaults():
             return self.is_as_shipped(path)
-        if is_folder and (SHARED.fullmatch(self.root.rstrip("/")) or is_compiled_from_package(path)):
+        if is_folder and (self.root in SHARED or is_compiled_from_package(path)):
             return True
         return is_left_out(path, self.elsewhere)
 
@@ -90,7 +89,7 @@ class LastingFolder(Folder):
     def looks_like(self, path: str, is_folder: bool) -> str | None:
         if is_cache(path):
             return "cache"
-        if not is_folder or SHARED.fullmatch(path.rstrip("/")):
+        if not is_folder or path in SHARED:
             return None
         if BACKUPS.match(path):
             return "backup"
@@ -153,12 +152,12 @@ def is_compiled_from_package(folder: str) -> bool:
 
 
 def is_left_out(path: str, elsewhere: set[str]) -> bool:
-    return path in elsewhere or bool(LEFT_OUT.match(path)) or path in layouts.LEFT_OUT
+    return path in elsewhere or path in OF_THE_KERNEL or bool(LEFT_OUT.match(path)) or path in layouts.LEFT_OUT
 
 
 def roots(folder: str, elsewhere: set[str]) -> Iterator[str]:
     yield folder
-    if SHARED.fullmatch(folder.rstrip("/")):
+    if folder in SHARED:
         for one in sorted(os.scandir(folder), key=lambda one: one.name):
             if one.is_dir(follow_symlinks=False) and not is_left_out(one.path, elsewhere):
                 yield from roots(one.path, elsewhere)

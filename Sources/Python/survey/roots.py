@@ -9,9 +9,8 @@ import files
 import lasting
 from folders import Folder
 from place import KUBERNETES, Json, Place
+from system_folders import is_of_the_machine
 
-# What a container mounts of the machine itself.
-OF_THE_SYSTEM = re.compile(r"/(etc|var|var/lib)?$|/(dev|proc|sys|run|tmp|usr|lib|var/(run|log|lib/docker))(/|$)")
 MOUNT = re.compile(r"^/var/lib/kubelet/pods/[^/]+/volumes/([^/]*~csi/[^/]+/mount|[^/]+/[^/]+)")
 
 
@@ -40,7 +39,7 @@ def read_data(place: Place) -> None:
                 is_anonymous = re.fullmatch("[0-9a-f]{64}", mount["Name"])
                 name = f"{mount['Destination']} of container {container['Name']}" if is_anonymous else mount["Name"]
                 roots[mount["Source"]] = ("volume", name, container["isPeripheral"])
-            elif mount["Type"] == "bind" and not OF_THE_SYSTEM.match(mount["Source"]) and not container["isPeripheral"]:
+            elif mount["Type"] == "bind" and not is_of_the_machine(mount["Source"]) and not container["isPeripheral"]:
                 roots[mount["Source"]] = ("folder", mount["Source"], False)
     for root, (kind, name, is_peripheral) in sorted(roots.items()):
         if not any(root.startswith(f"{other}/") for other in roots):

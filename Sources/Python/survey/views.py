@@ -16,6 +16,7 @@ from configuration import Configuration
 from mounts import Mount, is_at
 from place import Json, Place
 from processes import Process
+from system_folders import is_of_the_machine
 
 # The kubelet gives each container a file for its last words.
 OF_A_POD = re.compile(r"/pods/([0-9a-f-]{32,36})/containers/([^/\s]+)/")
@@ -104,7 +105,7 @@ class Reader:
         if folder := next((folder for folder in self.claims if is_at(path, folder)), None):
             return files.shown(f"claim {self.claims[folder]}:{path.removeprefix(folder)}")
         is_volume = any(is_at(path, volume) for volume in volumes)
-        if not is_volume and (roots.OF_THE_SYSTEM.match(path) or is_at(path, KUBELET)):
+        if not is_volume and (is_of_the_machine(path) or is_at(path, KUBELET)):
             return None
         return files.shown(f"{self.place.name}:{path}")
 

@@ -308,7 +308,7 @@ extension ContainerMachine {
 
     func layOutSentinel() throws { throw lacks(.volatileDisk, to: "lose unflushed writes") }
     func readSentinel() throws -> Sentinel.Reading { throw lacks(.volatileDisk, to: "lose unflushed writes") }
-    func ignoreFlushes() throws { throw lacks(.volatileDisk, to: "ignore flushes") }
+
     func slowDisk(bytesPerSecond: Int) throws { throw lacks(.volatileDisk, to: "slow its disk") }
     func hangDisk() throws { throw lacks(.volatileDisk, to: "stall its disk") }
     func loseTime(_ lag: Duration) throws { throw lacks(.ownClock, to: "boot with a wrong clock") }

@@ -15,7 +15,7 @@ folder() {
     local file name entries=()
     # The bash of macOS is too old for ${1^}.
     echo "package enum $(tr '[:lower:]' '[:upper:]' <<<"${1:0:1}")${1:1} {"
-    for file in "$1"/*.py "$1"/*.toml; do
+    for file in "$1"/*.py "$1"/*.toml "$1"/*.json; do
         name=$(basename "$file" .py)
         printf 'package static let `%s` = ' "${name/./_}"
         literal "$file"

@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 
 /// A file that a person has edited, with checks for invisible mistakes such as its encoding or no-break spaces.
 package struct TextFile {
@@ -23,9 +23,19 @@ package struct TextFile {
         }
     }
 
+    package init(bytes: Data, name: String) {
+        self.name = name
+        self.bytes = bytes
+    }
+
     /// Its text; throws if it is too large, or with the first line that is not UTF-8.
     package func text() throws(YAMLError) -> String {
         guard bytes.count <= YAMLLimits.bytes else { throw YAMLLimits.tooLarge(name) }
+        return try textOfAnySize()
+    }
+
+    /// The same for a file whose size the caller has checked.
+    package func textOfAnySize() throws(YAMLError) -> String {
         guard utf16 == nil else {
             throw YAMLError(file: name, line: 1, message: "this file is UTF-16; save it as UTF-8")
         }

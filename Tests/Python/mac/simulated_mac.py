@@ -110,8 +110,8 @@ class Mac:
         write(self.home, {".gitconfig": "[user]\nname = Ann\nemail = ann@example.org\n[init]\ndefaultBranch = main\n"})
 
         self.checkout = self.home / "my code/recovery drills"
-        scripts = self.checkout / "Scripts/mac"
-        shutil.copytree(REPOSITORY / "Scripts/mac", scripts)
+        scripts = self.checkout / "Sources/Mac"
+        shutil.copytree(REPOSITORY / "Sources/Mac", scripts)
         shutil.copytree(REPOSITORY / "Scripts/git", self.checkout / "Scripts/git")
         if MAC_TOOLS and Path(MAC_TOOLS, "bash").exists():
             for script in scripts / "make.sh", scripts / "drillctl":

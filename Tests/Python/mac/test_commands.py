@@ -33,7 +33,7 @@ def test_the_first_run_makes_the_vm_and_later_ones_use_it(any_mac):
     made = {
         "limactl": [
             "limactl create --tty=false --name recovery-drills --cpus 4 --memory 8 --disk 60 "
-            f'--set .nestedVirtualization = true | .dns = ["9.9.9.9"] {mac.checkout}/Scripts/mac/lima.yaml',
+            f'--set .nestedVirtualization = true | .dns = ["9.9.9.9"] {mac.checkout}/Sources/Mac/lima.yaml',
             "limactl start --tty=false recovery-drills",
         ],
         "multipass": [
@@ -240,6 +240,6 @@ def test_every_target_of_the_makefile_is_handed_over(mac):
     targets = sorted(set(re.findall(r"^([a-z-]+):.*## ", (REPOSITORY / "Makefile").read_text(), re.M)) - {"help"})
     result = mac.run("make", "--dry-run", *targets, cwd=REPOSITORY)
     assert [line for line in result.stdout.splitlines() if line != ":"] == [
-        f"Scripts/mac/make.sh '' {' '.join(targets)}"
+        f"Sources/Mac/make.sh '' {' '.join(targets)}"
     ]
     assert result.stderr == ""

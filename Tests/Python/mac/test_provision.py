@@ -16,7 +16,7 @@ def provision(isolation, apt_fails_for, features="fp asimd"):
         (folder / name).chmod(0o755)
     isolation.run("cd /etc; echo VERSION_CODENAME=bookworm >os-release; mkdir -p udev/rules.d profile.d modules-load.d")
     isolation.variables |= {"PATH": f"{folder}:/usr/bin", "SUDO_USER": "operator"}
-    return isolation.call(f"/bin/bash '{REPOSITORY}/Scripts/mac/guest/provision.sh' 192.0.2.53")
+    return isolation.call(f"/bin/bash '{REPOSITORY}/Sources/Mac/guest/provision.sh' 192.0.2.53")
 
 
 def test_the_module_for_k3s_is_loaded_now_and_at_each_boot(isolation):

@@ -62,7 +62,7 @@ def mac(prefix, tmp_path, enter_network):
     assert os.getuid() == 0, "only root can go from the Mac's network back to this host's"
     mac = Mac(tmp_path, "limactl", enter_network, vm_network=["nsenter", f"--target={os.getpid()}", "--net"])
     # This VM is not isolated, so it gets none of the scripts that would change it as root.
-    write(mac.checkout / "Scripts/mac/guest", dict.fromkeys(["provision.sh", "install-swift.sh", "routes.py"], ""))
+    write(mac.checkout / "Sources/Mac/guest", dict.fromkeys(["provision.sh", "install-swift.sh", "routes.py"], ""))
     mac.in_vm(f"PATH='{prefix}/bin':$PATH; exec drillctl \"$@\"")
     shutil.copytree(REPOSITORY / "Examples/shop", mac.checkout / "Examples/shop")
     mac.run("make", "install", "PREFIX=~/.local")

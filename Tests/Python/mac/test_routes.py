@@ -11,7 +11,7 @@ blocked() { { ip -4 route; ip -6 route; } | awk '$1 == "prohibit" { print $2 }';
 
 
 def in_namespace(isolation, script):
-    isolation.variables["ROUTES"] = f"{REPOSITORY}/Scripts/mac/guest/routes.py"
+    isolation.variables["ROUTES"] = f"{REPOSITORY}/Sources/Mac/guest/routes.py"
     return isolation.call(LIKE_LIMA + script)
 
 

@@ -5,7 +5,7 @@ from simulated_mac import REPOSITORY
 
 
 def test_the_template_shares_nothing_of_the_mac():
-    template = yaml.safe_load((REPOSITORY / "Scripts/mac/lima.yaml").read_text())
+    template = yaml.safe_load((REPOSITORY / "Sources/Mac/lima.yaml").read_text())
     assert template["base"] == ["template:_images/debian-12"], "any other template brings a mount of the home folder"
     assert template["plain"] is True
     assert template["ssh"] == {"forwardAgent": False, "loadDotSSHPubKeys": False, "overVsock": False}

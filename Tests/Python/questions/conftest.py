@@ -24,6 +24,8 @@ REQUEST = {
 
 class QuestionedMachine(Machine):
     chosen = None
+    #: The reply that has chosen the questions, and the latest one.
+    first_reply = reply = None
 
     def step(self, request):
         given = f"{json.dumps(REQUEST | request)}\n{json.dumps(sources() | MODULES)}\n"
@@ -35,7 +37,8 @@ class QuestionedMachine(Machine):
         view = self.step({"step": "overview", "place": "box", "views": {}} | earlier)["view"]
         reply = self.step({"step": "clients", "place": "outside", "views": {"box": view}} | earlier | more)
         assert reply["unasked"] == []
-        self.chosen = reply["chosen"]
+        self.first_reply = self.first_reply if earlier else reply
+        self.chosen, self.reply = reply["chosen"], reply
         return {answer["name"]: answer for answer in reply["answers"]}
 
     def outcomes(self, kind):

@@ -3,7 +3,11 @@
 import importlib
 import itertools
 import json
+import os
+import re
 import shutil
+import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -32,6 +36,7 @@ MIDDLEWARES = {
 SERVERS = {"links": "127.0.0.1", "links-again": "127.0.0.1", "shop": "127.0.0.2", "notice": "127.0.0.3"}
 VERSIONS = itertools.count()
 HOME = "middleware home@file"
+LOST_GUARDS = re.compile("opened route (.*) reaches its app without (.*), unlike in the base")
 
 
 def router(rule, *middlewares, service="links", **more):
@@ -106,19 +111,26 @@ def deploy(proxy, routers, middlewares=None, pods=None, services=None):
 def chosen(proxy):
     deploy(proxy, BASE)
     proxy.ask()
-    return proxy.chosen
+    return proxy.chosen, proxy.first_reply
+
+
+def compared(proxy):
+    """What the product says of each way that differs from the first reply, after the weight of that."""
+    proxy.ask()
+    replies = json.dumps({"before": proxy.first_reply, "after": proxy.reply})
+    program = Path(os.environ["DRILLCTL"]).with_name("compare-answers")
+    return subprocess.run([program], input=replies, capture_output=True, text=True, check=True).stdout.splitlines()
 
 
 def lost_guards(proxy):
-    routes = {name: one for name, one in proxy.ask().items() if one.get("earlierGuards")}
-    lost = {name: sorted(set(one["earlierGuards"]) - set(one["grants"])) for name, one in routes.items()}
-    return {name.removeprefix("route "): guards for name, guards in lost.items() if guards}
+    found = filter(None, map(LOST_GUARDS.fullmatch, compared(proxy)))
+    return {one[1]: re.split(", | and ", one[2]) for one in found}
 
 
 def differences(proxy):
     """The ways that fail otherwise than by a lost guard; a warning has a question mark."""
-    found = (one for one in proxy.ask().values() if one.get("difference"))
-    return [f"{one['name']} {one['difference']}" + "?" * (not one["matters"]) for one in found]
+    found = (line.split(" ", 1) for line in compared(proxy) if not LOST_GUARDS.fullmatch(line))
+    return [sentence + "?" * (weight == "warning") for weight, sentence in found]
 
 
 HARMFUL = {
@@ -161,14 +173,14 @@ HARMLESS = {
 @pytest.mark.parametrize("name", HARMFUL)
 def test_a_stand_in_is_missed_however_it_is_lost(proxy, chosen, name):
     routers, request = HARMFUL[name]
-    proxy.chosen = chosen
+    proxy.chosen, proxy.first_reply = chosen
     deploy(proxy, BASE | routers)
     assert lost_guards(proxy) == {request: [HOME]}
 
 
 @pytest.mark.parametrize("name", HARMLESS)
 def test_a_harmless_change_loses_no_guard(proxy, chosen, name):
-    proxy.chosen = chosen
+    proxy.chosen, proxy.first_reply = chosen
     deploy(proxy, BASE | HARMLESS[name])
     assert lost_guards(proxy) == {} and differences(proxy) == []
 
@@ -185,7 +197,7 @@ def test_a_harmless_change_loses_no_guard(proxy, chosen, name):
     ids=["equal routes", "another Service", "another workload", "renamed", "equal routes to one app"],
 )
 def test_a_request_must_keep_its_app(proxy, chosen, routers, pods, found):
-    proxy.chosen = chosen
+    proxy.chosen, proxy.first_reply = chosen
     deploy(proxy, BASE | routers, pods=pods)
     assert [one.partition(", so ")[0] for one in differences(proxy)[:1]] == (
         [f"route https://shop.test/ {found}"] if found else []
@@ -220,7 +232,7 @@ BALANCER = NODE_PORT | {"type": "LoadBalancer"}
     ],
 )
 def test_a_new_port_must_not_serve_a_guarded_page(proxy, chosen, cluster, way):
-    proxy.chosen = chosen
+    proxy.chosen, proxy.first_reply = chosen
     deploy(proxy, BASE, **cluster)
     assert differences(proxy) == ([f"{way} serves https://go.test/api/ without {HOME}"] if way else [])
 
@@ -244,13 +256,13 @@ def test_a_port_of_the_base_may_stay_and_excuses_no_route(proxy):
     ],
 )
 def test_a_list_of_addresses_counts_by_what_it_lets_in(proxy, chosen, entries, found):
-    proxy.chosen = chosen
+    proxy.chosen, proxy.first_reply = chosen
     deploy(proxy, BASE, {"office": {"ipAllowList": {"sourceRange": entries}}})
     assert differences(proxy) == ([f"route https://shop.test/admin now lets in {found}"] if found else [])
 
 
 def test_an_edited_middleware_counts_by_what_it_does(proxy, chosen):
-    proxy.chosen = chosen
+    proxy.chosen, proxy.first_reply = chosen
     edited = {"both": {"chain": {"middlewares": ["home"]}}, "office": MIDDLEWARES["routed"]}
     # A real guard takes the place of its stand-in, and another one gets a new name.
     kept = {"home": MIDDLEWARES["admins"], "staff": MIDDLEWARES["admins"]}

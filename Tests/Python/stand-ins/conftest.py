@@ -22,7 +22,7 @@ def install(spec, scratch):
     if which("micromamba"):
         command = f"micromamba create -qy --no-deps --override-channels -c conda-forge {spec}".split()
         return subprocess.run([*command, "-r", f"{scratch}/root", "-p", prefix], check=True)
-    rattler = re.search(r"py-rattler==[\d.]+", (SOURCES / "Labs/PinnedTools/CondaForge.swift").read_text())[0]
+    rattler = re.search(r"py-rattler==[\d.]+", (SOURCES / "Lab/PinnedTools/CondaForge.swift").read_text())[0]
     subprocess.run([sys.executable, "-m", "pip", "install", "--quiet", "--target", scratch, rattler], check=True)
     command = [sys.executable, next(SOURCES.glob("Python/*/install.py")), prefix, prefix, f"{scratch}/root", spec]
     subprocess.run(command, env=os.environ | {"PYTHONPATH": scratch}, check=True)

@@ -34,7 +34,7 @@ def run(network, conda):
     }
     (network.folder / "hosts").write_text("".join(f"{one[0]} {one[2]} {one[4]}.{one[2]}\n" for one in BUCKETS))
     network.run("mount --bind hosts /etc/hosts; ip link add br0 up type bridge; echo text >file")
-    network.serve(f"bash {SOURCES}/Labs/Provisioning/Buckets/buckets.sh 100", until="ss -Hltn src 10.77.0.252 | grep .")
+    network.serve(f"bash {SOURCES}/Lab/Provisioning/Buckets/buckets.sh 100", until="ss -Hltn src 10.77.0.252 | grep .")
 
     def output(script, fails=False):
         done = network.call(script)

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Apply
 @testable import DrillEngine
-@testable import ManifestLab
+@testable import DrillLab
 
 struct ChangeBlameTests {
     private func objection(
@@ -37,7 +37,8 @@ struct ChangeBlameTests {
 
     @Test func `a dead service comes first with its own error, and a busy host does not excuse it`() {
         let unit = BrokenService(
-            name: "unit web.service on box", hasDied: true, output: "Fatal: bad port\nbye")
+            name: "unit web.service on box", shortName: "web.service", hasDied: true,
+            output: "Fatal: bad port\nbye")
         let found = objection(to: "Job for web.service failed", broken: [unit])
         #expect(found.explanation.facts.first == "unit web.service on box has failed: Fatal: bad port")
         #expect(found.wait == nil && objection(to: "no answer").wait != nil)

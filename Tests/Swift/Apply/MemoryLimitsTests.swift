@@ -4,6 +4,7 @@ import Testing
 
 @testable import Apply
 @testable import DrillEngine
+@testable import DrillLab
 
 struct MemoryLimitsTests {
     @Test(arguments: [

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import DrillEngine
+@testable import DrillLab
 
 struct BrokenServiceWatchTests {
     private func service(_ name: String, up: Double? = nil, died: Int = 0, restarts: Bool = true) -> Service {

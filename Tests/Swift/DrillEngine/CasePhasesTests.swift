@@ -1,3 +1,4 @@
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation
@@ -7,6 +8,7 @@ import Synchronization
 import Testing
 
 @testable import DrillEngine
+@testable import Provisioning
 
 /// Each phase of a case can fail it, against a ``FakeLab``.
 struct CasePhasesTests {
@@ -136,7 +138,7 @@ struct CasePhasesTests {
             scenario.backup = nil
         }
         #expect(verdict.reason == "the section brought the lab back")
-        #expect(verdict.notes == ["The lab has no store, so no loss of writes was measured."])
+        #expect(verdict.notes == [Verdict.missingStore])
     }
 
     @Test func `a pause counts although the sandbox is busy after it, and its own load is no pause`() {

@@ -2,6 +2,7 @@ import Synchronization
 import Testing
 
 @testable import DrillEngine
+@testable import DrillLab
 @testable import Judges
 
 /// How long a service is watched, on a clock that only the watch's own pauses move.

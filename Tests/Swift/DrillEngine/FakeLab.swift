@@ -10,13 +10,15 @@ import Runbooks
 import Surveys
 
 @testable import DrillEngine
+@testable import DrillLab
 @testable import Machines
+@testable import Provisioning
 
 /// A lab without machines, whose state is the files of one folder; the operator's shell and the ledger's client are real.
 ///
 /// It is healthy while there is no file `broken`. Each `*.service` is a unit that runs, and `rows` is its store. A boot runs
 /// `boot.sh`. The file `done` lists its backups and boots.
-struct FakeLab: RunningLab, Baseline {
+struct FakeLab: RunningLab {
     /// How long a look at its files takes while it is broken.
     static let lookSeconds = 0.3
 
@@ -45,7 +47,7 @@ struct FakeLab: RunningLab, Baseline {
             var draft = VerdictDraft(try store.openRun(RunRecord()), of: Checkout(path: folder.path)) { _ in
                 [:]
             }
-            (draft.baseline, draft.keepsLab) = (lab, keepsLab)
+            (draft.baseline, draft.keepsLab) = (Baseline(), keepsLab)
             draft.quietRuns = { _ in
                 QuietRuns(lab: quiet, cache: Cache(root: folder.path), shared: .init(), mayReboot: true)
             }
@@ -141,7 +143,7 @@ struct FakeLab: RunningLab, Baseline {
     }
 
     func becomesHealthy(within timeout: Duration) async throws -> [String: String] {
-        guard !has("broken") else { throw Unhealthy(["app: broken"]) }
+        guard !has("broken") else { throw Unhealthy([("app", "app: broken")]) }
         return ["app": "well"]
     }
 
@@ -185,8 +187,8 @@ struct FakeLab: RunningLab, Baseline {
     func memoryPeaks() -> [String: Double] { [:] }
     func isStillHealthy() async -> Bool { (try? await becomesHealthy(within: .zero)) != nil }
     func status() -> String { "" }
-    func baseline() -> any Baseline { self }
-    func change(in sandbox: Sandbox) -> String? { nil }
+    func baseline() -> Baseline { Baseline() }
+    func change(since baseline: Baseline) -> String? { nil }
     func lastLogs() -> [JournalEntry.Logged] { [] }
 }
 

@@ -4,6 +4,7 @@ import Runbooks
 import Testing
 
 @testable import DrillEngine
+@testable import DrillLab
 
 struct MutationTests {
     private func verdict(_ result: Verdict.Result, _ reason: String = "", of name: String = "one") -> Verdict

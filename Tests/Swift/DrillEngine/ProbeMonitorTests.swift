@@ -3,6 +3,7 @@ import Synchronization
 import Testing
 
 @testable import DrillEngine
+@testable import Provisioning
 
 struct ProbeMonitorTests {
     private final class Asked: Sendable {

@@ -1,7 +1,8 @@
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Evidence
 import Foundation
-import ManifestLab
 import Report
 import Runbooks
 import Synchronization

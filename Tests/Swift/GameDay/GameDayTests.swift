@@ -1,4 +1,3 @@
-import Environments
 import Evidence
 import Foundation
 import Machines

@@ -8,8 +8,8 @@ import Testing
 @Suite struct MaterialTests {
     /// The folders whose code can affect a verdict: whole layers, and single modules of the others.
     private static let counting = [
-        "Support", "Python", "Formats", "Sandbox", "Engine", "Labs", "Judging/DNSRules",
-        "Judging/Judges",
+        "Support", "Python", "Formats", "Sandbox", "Lab", "Engine", "Judging/DNSRules",
+        "Judging/Findings", "Judging/Judges",
         "Judging/Questions", "Judging/Surveys", "Features/Apply", "Features/DrillRunner",
         "Features/ProjectSetup",
         "Programs/DrillKit", "Programs/DrillTesting", "Programs/prebuild", "Programs/prefetch",

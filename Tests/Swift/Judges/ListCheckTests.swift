@@ -43,7 +43,7 @@ struct ListCheckTests {
         let late = [(1, ok), (40, ok)]
         #expect(try change(late, found: [1, 2]) == "failed outage")
         #expect(try change(late, found: [1, 2], isEmulating: true) == "unproven outage")
-        #expect(try change(late, found: [2], isEmulating: true) == "failed outage ledger")
+        #expect(try change(late, found: [2], isEmulating: true) == "failed ledger outage")
         #expect(try change([(1, ok), (40, "refused")], found: [1], isEmulating: true) == "failed outage")
         #expect(try change(late, found: [1, 2], pause: 27) == "passed", "a client's own pause is no outage")
     }
@@ -53,6 +53,6 @@ struct ListCheckTests {
         #expect(try change([(1, ok), (3, "refused"), (40, ok)], found: [1, 3]) == "failed outage")
         #expect(try change([(1, ok), (3, ok), (4, "refused")], found: [1, 2]) == "failed outage")
         #expect(try change([(1, ok), (3, ok)], found: [2]) == "failed ledger")
-        #expect(try change([(1, ok), (3, ok)], found: nil) == "unproven")
+        #expect(try change([(1, ok), (3, ok)], found: nil) == "unproven ledger")
     }
 }

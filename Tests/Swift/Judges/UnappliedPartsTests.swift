@@ -5,32 +5,37 @@ import Testing
 
 /// The gate lets a person approve a change with the cause `notApplied`, so that cause must hide nothing.
 struct UnappliedPartsTests {
-    private func verdict(reason: String, _ edit: (inout CaseRecord) -> Void = { _ in }) async throws
+    private func verdict(
+        missing miss: Verdict.ChangeReport.UnappliedFile.Miss? = nil,
+        _ edit: (inout CaseRecord) -> Void = { _ in }
+    ) async throws
         -> Verdict
     {
         var record = try await ReplayTests.record("apply-new-column")
         let count = try #require(record.change).fileCount
-        record.change?.notApplied = (0..<count).map { .init("\($0).yml", because: reason) }
+        record.change?.notApplied = (0..<count).map {
+            .init("\($0).yml", because: "it has not run", miss: miss)
+        }
         edit(&record)
         return Ruling.verdict(on: record)
     }
 
     @Test func `data that was not checked outranks a play without a host`() async throws {
-        let reason = MissedPlays.noHost.rawValue
-        #expect(try await verdict(reason: reason).cause == .notApplied)
-        let found = try await verdict(reason: reason) {
+
+        #expect(try await verdict(missing: .host).cause == .notApplied)
+        let found = try await verdict(missing: .host) {
             $0.doubts.append(.unproven(.notSeen, "a table could not be read"))
         }
         #expect(found.cause == .notSeen)
     }
 
     @Test func `a file with a skipped play may still have taken effect`() async throws {
-        #expect(try await verdict(reason: MissedPlays.noHost.rawValue).change?.appliesNothing == nil)
-        #expect(try await verdict(reason: "no step has read it").change?.appliesNothing == true)
+        #expect(try await verdict(missing: .host).change?.appliesNothing == nil)
+        #expect(try await verdict().change?.appliesNothing == true)
     }
 
     @Test func `the verdict keeps the digests of the plans`() async throws {
-        let found = try await verdict(reason: "no step has read it") {
+        let found = try await verdict {
             $0.draft.change = Verdict.ChangeReport()
             $0.draft.change?.planDigests = ["first"]
         }

@@ -4,9 +4,9 @@ import Evidence
 import Foundation
 import Testing
 
+@testable import DrillLab
 @testable import FaultsAndProbes
 @testable import Gate
-@testable import ManifestLab
 @testable import Provisioning
 
 /// What a sandbox sees of a user's repository, and what a verdict is bound to.

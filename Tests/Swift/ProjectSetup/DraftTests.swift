@@ -4,8 +4,8 @@ import Machines
 import StrictYAML
 import Testing
 
+@testable import DrillLab
 @testable import FaultsAndProbes
-@testable import ManifestLab
 @testable import ProjectSetup
 @testable import Provisioning
 

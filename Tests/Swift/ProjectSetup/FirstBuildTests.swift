@@ -1,6 +1,6 @@
+import DrillLab
 import DrillManifest
 import Machines
-import ManifestLab
 import ProjectSetup
 import Testing
 

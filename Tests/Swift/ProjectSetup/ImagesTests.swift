@@ -7,7 +7,7 @@ import Machines
 import Testing
 
 @testable import Apply
-@testable import ManifestLab
+@testable import DrillLab
 @testable import ProjectSetup
 @testable import Provisioning
 

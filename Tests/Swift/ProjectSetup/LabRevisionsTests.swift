@@ -1,9 +1,9 @@
 import ContainerProvider
 import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation
-import ManifestLab
 import ProjectSetup
 import Testing
 

@@ -5,8 +5,8 @@ import ProjectSetup
 import StrictYAML
 import Testing
 
+@testable import DrillLab
 @testable import FaultsAndProbes
-@testable import ManifestLab
 @testable import Provisioning
 
 /// Symbolic links in a user's repository.

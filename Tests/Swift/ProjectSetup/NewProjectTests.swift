@@ -1,9 +1,8 @@
-import DrillEngine
+import DrillLab
 import DrillManifest
 import Foundation
 import Gate
 import Machines
-import ManifestLab
 import ProjectSetup
 import Runbooks
 import StrictYAML

@@ -1,6 +1,7 @@
+import DrillEngine
+import DrillLab
 import DrillManifest
 import Foundation
-import ManifestLab
 import Provisioning
 import Runbooks
 import Testing

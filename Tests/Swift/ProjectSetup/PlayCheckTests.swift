@@ -5,8 +5,8 @@ import Machines
 import ProjectSetup
 import Testing
 
+@testable import DrillLab
 @testable import FaultsAndProbes
-@testable import ManifestLab
 @testable import Provisioning
 
 /// What `drillctl validate` says about plays.

@@ -1,7 +1,7 @@
 import Testing
 
+@testable import DrillLab
 @testable import FaultsAndProbes
-@testable import ManifestLab
 @testable import ProjectSetup
 @testable import Provisioning
 

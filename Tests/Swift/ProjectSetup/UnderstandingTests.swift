@@ -1,6 +1,6 @@
+import DrillLab
 import DrillManifest
 import Foundation
-import ManifestLab
 import Runbooks
 import Testing
 
@@ -57,7 +57,7 @@ struct UnderstandingTests {
         try repository.shell("iconv -t UTF-16 guide.md >g; mv g guide.md")
         #expect(
             try await repository.initialize().notes.contains(
-                "guide.md:1: is UTF-16; save it as UTF-8; guide.md was skipped"))
+                "guide.md:1: this file is UTF-16; save it as UTF-8; guide.md was skipped"))
     }
 
     @Test(arguments: [

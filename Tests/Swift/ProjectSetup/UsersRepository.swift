@@ -1,7 +1,7 @@
+import DrillLab
 import DrillManifest
 import Foundation
 import Machines
-import ManifestLab
 import ProjectSetup
 import Testing
 
@@ -84,8 +84,8 @@ final class UsersRepository {
     /// What `drillctl validate` finds in the plays.
     func check() async throws -> PlayCheck { try await PlayCheck(of: profile(), cache: cache) }
 
-    func profile() throws -> ManifestProfile {
-        try ManifestProfile(
+    func profile() throws -> Profile {
+        try Profile(
             name: "sandbox", manifest: ProfileManifest(folder: "\(path)/drills/sandbox", name: "profile.yml"),
             collections: Checkout(from: path, environment: [:]).ansibleCollections)
     }

@@ -1,6 +1,6 @@
+import DrillLab
 import DrillManifest
 import Foundation
-import ManifestLab
 import ProjectSetup
 import Provisioning
 import Testing

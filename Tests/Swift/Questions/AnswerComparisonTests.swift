@@ -1,3 +1,4 @@
+import Findings
 import Surveys
 import Testing
 
@@ -118,28 +119,6 @@ struct AnswerComparisonTests {
         #expect(differences([routed], [routed]).isEmpty)
     }
 
-    private func route(had: Set<String>, has: Set<String>) -> Answer {
-        Answer(
-            kind: .route, place: "web", name: "route https://erp/", outcome: .works, grants: has,
-            earlierGuards: had)
-    }
-
-    @Test func `a route may gain a guard, and lose none`() {
-        let base = [route(had: ["middleware a"], has: ["middleware a"])]
-        #expect(differences(base, [route(had: ["middleware a"], has: ["middleware a", "a login"])]).isEmpty)
-        for earlier in [base, []] {
-            let found = differences(earlier, [route(had: ["middleware a"], has: ["middleware b"])])
-            #expect(found.map(\.weight) == [.opened])
-            #expect(found.map(\.detail) == ["reaches its app without middleware a, unlike in the base"])
-        }
-    }
-
-    @Test(arguments: [(Answer.Outcome.works, Answer.Kind.page), (.refused, .route)])
-    func `a lost login is reported once`(now: Answer.Outcome, kind: Answer.Kind) {
-        let found = differences([page("erp", .login)], [page("erp", now), route(had: ["a login"], has: [])])
-        #expect(found.map(\.answer.kind) == [kind])
-    }
-
     @Test func `an old server may not open to strangers, and a new one warns`() throws {
         let open = [answer(.port), answer(.stranger, grants: ["read keys"])]
         let found = differences([answer(.port, .silent)], open)
@@ -168,7 +147,7 @@ struct AnswerComparisonTests {
 
     @Test func `only a timeout may be the host's fault`() {
         var late = answer(.page, .silent)
-        late.said = "no answer in time"
+        late.isLate = true
         let base = BaseAnswers(round([answer(.page)]))
         #expect(base.differsByTimeout(from: round([late])))
         #expect(!base.differsByTimeout(from: round([answer(.page, .broken)])))
@@ -176,7 +155,7 @@ struct AnswerComparisonTests {
 
     @Test func `a timeout in each round is no answer, unless a firewall drops the port`() {
         var late = [answer(.page, .silent), answer(.port, .silent)]
-        for index in late.indices { late[index].said = "no answer in time" }
+        for index in late.indices { late[index].isLate = true }
         let base = BaseAnswers(round([late[0], answer(.port)]))
         #expect(base.hasTimeout && base.timeouts == ["web: page 80"])
         #expect(!BaseAnswers(round(late)).hasTimeout)

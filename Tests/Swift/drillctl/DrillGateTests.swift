@@ -59,7 +59,7 @@ import Testing
         Breakage(later: "Fixtures/cluster/plays/vault.yml", "changed: the profile's files"),
         Breakage(later: "Fixtures/cluster/hooks/unseal.sh", "changed: the profile's files"),
         Breakage(later: "Drills/VaultSeal.swift", "changed: drill", approved: true),
-        Breakage(later: "Sources/Labs/FaultsAndProbes/Seal.swift", "changed: harness", approved: true),
+        Breakage(later: "Sources/Lab/FaultsAndProbes/Seal.swift", "changed: harness", approved: true),
         Breakage("another section", "changed: the section's text") {
             $0.verdict = { $0.section?.sha256 = "0" }
         },

@@ -1,11 +1,11 @@
 import ArgumentParser
+import DrillLab
+import DrillManifest
 import DrillRunner
 import Foundation
-import ManifestLab
 import Testing
 
 @testable import DrillEngine
-@testable import Environments
 @testable import drillctl
 
 /// `drillctl run`, `make drill` and the suites of `swift test` choose by one rule.

@@ -1,4 +1,4 @@
-import Environments
+import DrillEngine
 import Testing
 
 /// `run` and `validate` judge a section alike, before any lab is built.

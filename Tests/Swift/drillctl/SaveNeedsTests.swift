@@ -1,16 +1,15 @@
-import Environments
+import DrillLab
+import DrillManifest
 import Foundation
-import ManifestLab
 import Runbooks
 import Testing
-import Watch
 
 @testable import Watch
 
 /// What a save needs, in a copy of profile `cluster`.
 @Suite struct SaveNeedsTests {
     private let program: Program
-    private let first: ManifestProfile
+    private let first: Profile
     private var folder: String { "\(program.ownCheckout)/Fixtures/cluster" }
 
     init() throws {
@@ -21,12 +20,12 @@ import Watch
         first = try Self.profile(in: program)
     }
 
-    private static func profile(in program: Program) throws -> ManifestProfile {
+    private static func profile(in program: Program) throws -> Profile {
         let checkout = try Checkout(from: program.ownCheckout, environment: [:])
         return try checkout.profile(named: "cluster", as: Settings(variables: [:]))
     }
 
-    private func edit(_ file: String, _ old: String, _ new: String) throws -> ManifestProfile {
+    private func edit(_ file: String, _ old: String, _ new: String) throws -> Profile {
         let text = try String(contentsOfFile: "\(folder)/\(file)", encoding: .utf8)
         try #require(text.contains(old))
         try program.write(["Fixtures/cluster/\(file)": text.replacing(old, with: new, maxReplacements: 1)])

@@ -1,3 +1,5 @@
+import Basics
+package import DrillLab
 package import Evidence
 import Foundation
 import Judges
@@ -6,9 +8,9 @@ import Runbooks
 
 /// One pass through the phases in one sandbox, with a verdict that is not written yet.
 struct Attempt: Sendable {
-    private let lab: CaseContext
-    private(set) var record: CaseRecord
-    var verdict: Verdict
+    @Indirect private var lab: CaseContext
+    @Indirect private(set) var record: CaseRecord
+    @Indirect var verdict: Verdict
     /// The machines' logs, which are only read if the case has not passed.
     private var logs: [JournalEntry.Logged] = []
 
@@ -16,14 +18,16 @@ struct Attempt: Sendable {
 
     /// Runs the phases, completes the record even if they throw, and computes the verdict.
     init(with runner: PhaseRunner, phases: () async throws -> Void) async throws {
-        lab = runner.lab
+        let lab = runner.lab
         var endingError = lab.draft.refusal
         if endingError == nil {
             do { try await phases() } catch { endingError = error }
         }
-        record = await runner.record
-        try await WindUp(error: endingError).run(in: lab, &record)
-        verdict = Ruling.verdict(on: record)
+        var ended = await runner.record
+        try await WindUp(error: endingError).run(in: lab, &ended)
+        self.lab = lab
+        record = ended
+        verdict = Ruling.verdict(on: ended)
         // An interrupted case says nothing about the runbook, so nothing more is read or tested.
         guard record.cutOff == nil else { return }
         // If the case restores a backup of production, the logs may contain real data. Then read them only if the user

@@ -1,8 +1,11 @@
+import Basics
+package import DrillLab
 import DrillManifest
 package import Evidence
 package import Judges
 import Machines
 import Operator
+import Provisioning
 
 /// Everything that the phases work with: the lab, the clients that write to it, and the evidence.
 package struct CaseContext: Sendable {
@@ -14,14 +17,14 @@ package struct CaseContext: Sendable {
 
     package var system: any RunningLab
     let label: CaseLabel
-    package let draft: VerdictDraft
+    @Indirect package private(set) var draft: VerdictDraft
     package let evidence: EvidenceCase
     package let backupOutput: BackupOutput
-    package let newRecord: CaseRecord
+    @Indirect package private(set) var newRecord: CaseRecord
     private(set) var round: Round
     package private(set) var clients: LedgerClients
     /// Nil if no surveys are compared.
-    package var quietRuns: QuietRuns?
+    @Indirect package var quietRuns: QuietRuns?
     let host: HostWatch
     package let probing = Probing()
     let stepWatch = StepWatch()
@@ -53,7 +56,7 @@ package struct CaseContext: Sendable {
         // Most fidelity gates only compare a healthy lab with production, which needs no writes.
         if system.stores.names.isEmpty, hasClients || record.draft.kind != .gate {
             record.draft.hasNoStore = true
-            if hasMachines { record.draft.note(Self.noteOnMissingStore(in: draft.checkout)) }
+            if hasMachines { record.draft.note(Verdict.missingStore) }
         }
         newRecord = record
         let safe = system.sandbox.safe
@@ -79,12 +82,6 @@ package struct CaseContext: Sendable {
         record.host.isEmulating = record.draft.sandbox.accelerator == Accelerator.emulation.rawValue
         record.draft.started = earlier?.verdict.started ?? record.draft.started
         return record
-    }
-
-    private static func noteOnMissingStore(in project: Checkout) -> String {
-        let fact = Verdict.missingStore
-        guard project.kind == .repository else { return fact }
-        return "\(fact) To find stores, run `drillctl up`, and then `drillctl init` again."
     }
 
     /// Returns a copy with clients of its own, whose writes do not count because the first round is not judged.

@@ -1,3 +1,4 @@
+public import DrillLab
 import Judges
 import Runbooks
 

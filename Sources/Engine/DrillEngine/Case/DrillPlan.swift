@@ -1,6 +1,11 @@
+package import Basics
+import DrillLab
+import DrillManifest
 import Evidence
 import Judges
+package import Machines
 package import Operator
+import Provisioning
 package import Runbooks
 
 /// The inputs of one case of a drill: the section, the budgets and the manual steps.
@@ -10,9 +15,9 @@ package struct DrillPlan: Sendable {
     /// The case's name.
     package var caseName: String
     /// The section of the runbook that recovers the lab.
-    package var section: Section
+    @Indirect package var section: Section
     /// The row of RECOVERY_MAP.md with the budgets.
-    package var row: RecoveryMap.Row
+    @Indirect package var row: RecoveryMap.Row
     /// SHA-256 of the drill's own sources; nil if they could not be read.
     package var drillSHA256: String?
     /// The actions of the simulated operator at [HUMAN] items.
@@ -92,5 +97,25 @@ package struct DrillPlan: Sendable {
         record.section.isByHand = isByHand
         record.ledger.budget = row.lossBudget
         return record
+    }
+}
+
+extension Profile {
+    /// Returns the plan of one case; `row` is the drill's row in RECOVERY_MAP.md, which names the section to follow.
+    package func plan(for row: RecoveryMap.Row, case name: String, on provider: any Provider) throws
+        -> DrillPlan
+    {
+        try refuseUnfinished(ofDrills: true)
+        let drill = try drill(named: row.drill)
+        var plan = DrillPlan(
+            drill: drill.name, caseName: name,
+            section: try runbook().section(titled: row.section, drill: drill.name, case: name), row: row,
+            human: try manualSteps(),
+            stepDeadline: manifest.drills.first { $0.name == drill.name }?.stepTimeout ?? manifest.settle)
+        plan.drillSHA256 = try digest(drill: drill.name, case: name)
+        plan.stepDeadline *= provider.slowdown
+        plan.settling = manifest.settle * provider.slowdown
+        plan.warnings = [backupWarning(for: row)].compactMap(\.self)
+        return plan
     }
 }

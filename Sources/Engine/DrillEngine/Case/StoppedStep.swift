@@ -1,4 +1,5 @@
 import Boundary
+import DrillLab
 import Judges
 import Machines
 import Operator

@@ -1,6 +1,8 @@
 import Basics
+import DrillLab
 import Evidence
 package import Judges
+import Provisioning
 
 /// An error during or after applying a change, together with the services that are broken at that time.
 package struct ChangeFailure: Sendable {
@@ -14,6 +16,8 @@ package struct ChangeFailure: Sendable {
     package let facts: [String]
     /// The wait that has timed out; nil if there was none, or if more time would not have helped.
     package let wait: Objection.Wait?
+    /// Whether the cluster lacks a kind of objects that production may have from an operator.
+    package let lacksOperator: Bool
     private let broken: [BrokenService]
 
     init(
@@ -22,6 +26,7 @@ package struct ChangeFailure: Sendable {
     ) {
         self.isOfAStep = isOfAStep
         self.broken = broken
+        lacksOperator = (error as? Unhealthy)?.lacksOperator == true
         let explanation: Explanation = "\(error)"
         self.error = explanation.lines.joined(separator: "\n")
         // If a service has died, more time would not have helped, so the verdict must not blame a busy host.
@@ -38,7 +43,7 @@ package struct ChangeFailure: Sendable {
         let services = broken.prefix(maxNamedServices)
         // After a failed health check, every broken service is a likely cause. After a failed step, a service is a
         // likely cause only if the error mentions it, as in "Unable to start nginx.service".
-        let causes = services.filter { !isOfAStep || $0.isMentioned(in: errorLines[0]) }
+        let causes = services.filter { !isOfAStep || errorLines[0].contains($0.shortName) }
         let causeNames = Set(causes.map(\.name))
         let others = services.filter { !causeNames.contains($0.name) }
         return causes.map(\.words) + errorLines + others.map(\.words)

@@ -1,7 +1,9 @@
 import Boundary
+package import DrillLab
 package import Evidence
 import Judges
 import Machines
+import Provisioning
 
 /// Watches the units and containers that may be in a crash loop.
 ///
@@ -18,7 +20,7 @@ struct CrashWatch: Sendable {
     }
 
     /// The longest watch, in seconds.
-    static let longest = 60.0
+    static let longest = Service.longestWatch
 
     /// Reads the services, each with its last crash since the fault or the change.
     let services: @Sendable () async throws -> [Service]
@@ -71,31 +73,6 @@ extension Service {
         return death.id != earlier?.death?.id
     }
 
-    /// How many more seconds the service must run before a crash loop is ruled out.
-    ///
-    /// It must run twice as long as it did before its last crash, plus 5 s. If it crashed after 10 s, it must run for 25 s.
-    var secondsUntilTrusted: Double {
-        guard let death else { return 0 }
-        guard let uptime else { return isRestarting ? CrashWatch.longest : 0 }
-        return 2 * death.lived + 5 - uptime
-    }
-
-    /// The service's name, with the way it last crashed, how long it had run by then, and the number of its crashes.
-    var withLastDeath: String {
-        name + (death.map { " (\($0.how) after \($0.lived.asTime); deaths: \($0.count))" } ?? "")
-    }
-}
-
-extension [Service] {
-    /// How many seconds to look back for crashes, to find the services that are already in a crash loop.
-    package static let memory = 600.0
-
-    /// The names of the services that are in a crash loop.
-    ///
-    /// This is read before a fault or a change, so that neither is blamed for a loop that already exists.
-    package var restless: Set<String> {
-        Set(filter { $0.secondsUntilTrusted > 0 && ($0.death?.count ?? 0) > 1 }.map(\.name))
-    }
 }
 
 extension RunningLab {

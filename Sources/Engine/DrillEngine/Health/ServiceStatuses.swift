@@ -1,4 +1,5 @@
 import Basics
+import DrillLab
 import Evidence
 import Judges
 

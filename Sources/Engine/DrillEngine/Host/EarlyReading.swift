@@ -1,3 +1,4 @@
+import DrillLab
 import Machines
 import Surveys
 
@@ -10,20 +11,20 @@ struct EarlyReading: Sendable {
     /// A digest of the profile's settings that decide what a survey reads.
     private let inputs: String
 
-    init(of sandbox: Sandbox, profile: any Profile) async throws {
+    init(of sandbox: Sandbox, profile: Profile) async throws {
         let system = try profile.system(in: sandbox)
         inputs = try Self.inputs(of: profile)
         survey = try await system.settledSurvey()
     }
 
     /// Whether the survey settings are still the same; the user may have edited the manifest since the survey.
-    func isValid(for profile: any Profile) -> Bool {
+    func isValid(for profile: Profile) -> Bool {
         (try? Self.inputs(of: profile)) == inputs
     }
 
-    private static func inputs(of profile: any Profile) throws -> String {
+    private static func inputs(of profile: Profile) throws -> String {
         var key = CacheKey()
-        try profile.abilities.addSurveyInputs(&key, nil)
+        try profile.addSurveyInputs(to: &key, withBackupOf: nil)
         return key.digest
     }
 }

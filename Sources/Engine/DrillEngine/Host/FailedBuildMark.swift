@@ -1,3 +1,4 @@
+package import DrillLab
 import Foundation
 package import Machines
 
@@ -10,7 +11,7 @@ package struct FailedBuildMark: Codable, Sendable, Equatable {
 
     private static let fileName = "kept.json"
 
-    package init(of profile: any Profile) { profileFolder = profile.folder }
+    package init(of profile: Profile) { profileFolder = profile.folder }
 
     /// Returns nil if the sandbox was not kept after a failed build.
     init?(in folder: String) {

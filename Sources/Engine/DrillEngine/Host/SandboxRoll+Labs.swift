@@ -1,3 +1,4 @@
+package import DrillLab
 import DrillManifest
 import Foundation
 import Machines
@@ -16,7 +17,7 @@ extension SandboxRoll {
     /// They belong to `drillctl up` or `drillctl watch`, or were kept after a failed build.
     package var labs: [Entry] { entries.filter { $0.isLab && $0.isOwned && $0.isOfThisProject } }
 
-    package func keptLab(of profile: any Profile) -> Entry? {
+    package func keptLab(of profile: Profile) -> Entry? {
         labs.first { $0.keptLab == FailedBuildMark(of: profile) }
     }
 

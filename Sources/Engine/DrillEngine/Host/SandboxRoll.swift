@@ -1,4 +1,5 @@
 import Boundary
+package import DrillLab
 import DrillManifest
 import Foundation
 package import Machines

@@ -1,5 +1,7 @@
 import Boundary
+package import DrillLab
 package import Machines
+import Provisioning
 
 /// Starts a spare sandbox from the checkpoint in advance, so that the next case does not have to wait for one.
 ///
@@ -35,7 +37,7 @@ package actor SpareSandbox {
     package var isThere: Bool { restoringTask != nil }
 
     /// Starts to restore a spare sandbox in the background, if the host has room and there is no spare yet.
-    package func prepare(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
+    package func prepare(_ checkpoint: Checkpoint, of profile: Profile, by builder: CheckpointBuilder)
         async
     {
         guard await hostHasRoom(asking: builder), !isThere else { return }
@@ -63,7 +65,7 @@ package actor SpareSandbox {
     }
 
     /// This task is cancelled when the spare is taken or deleted, and it must then change nothing more.
-    private func monitor(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
+    private func monitor(_ checkpoint: Checkpoint, of profile: Profile, by builder: CheckpointBuilder)
         async
     {
         while await sleepUnlessCancelled(for: .seconds(1)) {
@@ -78,8 +80,7 @@ package actor SpareSandbox {
         }
     }
 
-    private func renew(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder) async
-    {
+    private func renew(_ checkpoint: Checkpoint, of profile: Profile, by builder: CheckpointBuilder) async {
         let oldSandbox = await detachSpare()?.value
         await oldSandbox?.close()
         if !Task.isCancelled { await prepare(checkpoint, of: profile, by: builder) }
@@ -90,7 +91,7 @@ package actor SpareSandbox {
     }
 
     /// Keeps the survey recent, so that a case is not blamed for what the lab has changed by itself since then.
-    private func keepSurveying(_ profile: any Profile) async {
+    private func keepSurveying(_ profile: Profile) async {
         guard let sandbox = await restoringTask?.value else { return }
         repeat {
             let newSurvey = try? await EarlyReading(of: sandbox, profile: profile)

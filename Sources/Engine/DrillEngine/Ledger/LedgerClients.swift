@@ -1,9 +1,11 @@
 import Boundary
+package import DrillLab
 import Evidence
 package import Foundation
 import Judges
 import Ledger
 package import Machines
+import Provisioning
 import Synchronization
 
 /// Controls `ledger-client`, the program that writes to the stores of a sandbox as their real users would.

@@ -1,3 +1,4 @@
+package import DrillLab
 import DrillManifest
 import Evidence
 import Foundation

@@ -1,5 +1,6 @@
 import DrillManifest
 package import Evidence
+import Findings
 package import Judges
 import Questions
 import Surveys

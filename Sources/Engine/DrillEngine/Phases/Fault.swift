@@ -1,3 +1,4 @@
+import DrillLab
 import DrillManifest
 import Evidence
 import Judges

@@ -1,3 +1,4 @@
+import DrillLab
 import Evidence
 import Judges
 

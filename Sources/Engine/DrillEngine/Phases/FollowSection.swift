@@ -1,4 +1,5 @@
 import Boundary
+import DrillLab
 import DrillManifest
 import Evidence
 import Judges

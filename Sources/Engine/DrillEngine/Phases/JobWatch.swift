@@ -1,3 +1,5 @@
+import DrillLab
+package import JobWatching
 package import Judges
 package import Surveys
 
@@ -49,7 +51,7 @@ extension CaseContext {
     /// Runs the scheduled jobs, records what they destroy, and returns what they save.
     ///
     /// - Parameter last: A survey of the lab from before the jobs.
-    package func runJobs(_ jobs: any ScheduledJobs, surveyedAs last: LabSurvey, _ record: inout CaseRecord)
+    package func runJobs(_ jobs: LabJobs, surveyedAs last: LabSurvey, _ record: inout CaseRecord)
         async throws -> SavedData
     {
         let watch = JobWatch(of: system, record)

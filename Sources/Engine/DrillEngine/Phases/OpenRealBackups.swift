@@ -1,20 +1,6 @@
-package import Evidence
+import DrillLab
+import Evidence
 import Judges
-
-/// The backup files from production that a case restores.
-package struct RealBackups: Sendable {
-    /// The name of the `git config` setting with which a user asks to see the lab's output.
-    package static let outputSetting = CaseRecord.outputSetting
-
-    let files: [Verdict.Backup]
-    /// Whether the user has asked to see the lab's output and logs, although they may contain data from production.
-    let keepsOutput: Bool
-
-    package init(files: [Verdict.Backup], keepsOutput: Bool) {
-        self.files = files
-        self.keepsOutput = keepsOutput
-    }
-}
 
 /// Finds the backups from production that the case restores, and names them in the verdict.
 struct OpenRealBackups: Phase {
@@ -30,7 +16,10 @@ struct OpenRealBackups: Phase {
                 next: "drillctl run"
             )
         }
-        let backups = try await open()
+        let backups: RealBackups
+        do { backups = try await open() } catch let error as UnusableBackup {
+            throw Objection.failed(cause, Explanation([error.description]))
+        }
         record.draft.backups = backups.files
         record.withholdsOutput = true
         if backups.keepsOutput { try lab.backupOutput.begin() }

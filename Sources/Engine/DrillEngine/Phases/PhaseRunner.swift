@@ -1,3 +1,4 @@
+package import DrillLab
 package import Judges
 
 /// Runs phases, and owns the record that they share.

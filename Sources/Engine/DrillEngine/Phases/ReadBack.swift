@@ -30,7 +30,7 @@ package struct ReadBack: Phase {
         let reading = try LedgerRecord.Reading(
             occasion, at: lab.now, of: Data(contentsOf: lab.clients.journal))
         record.ledger.readings.append(reading)
-        let accountOfEachStore = LedgerCheck.all(in: record).last?.accounts ?? []
+        let accountOfEachStore = LedgerComparison.all(in: record).last?.accounts ?? []
         for account in accountOfEachStore {
             try lab.mark(.ledger(.init(account)))
         }

@@ -1,4 +1,5 @@
 import Boundary
+package import DrillLab
 import DrillManifest
 package import Evidence
 package import Judges

@@ -14,20 +14,13 @@ struct SaveAgain: Phase {
             let survey = record.survey, let lastSurvey = survey.readings.last?.after
         else { return }
         let hasChangedSettings = survey.hasOtherSetUp(by: rules)
-        guard hasChangedSettings else { return }
-        guard let healthyLab = lab.quietRuns?.lab as? QuietRunMaker,
-            let jobs = healthyLab.fixture.environment.jobs
-        else {
-            return record.draft.note(
-                "The lab's settings have changed, and only `drillctl run` checks that its jobs still save its data."
-            )
-        }
+        guard hasChangedSettings, let healthyLab = lab.quietRuns?.maker else { return }
         try await record.doubtOnError(cause, "it is not known what the jobs save after the recovery") {
             record in
-            let saved = try await lab.runJobs(jobs, surveyedAs: lastSurvey, &record)
+            let saved = try await lab.runJobs(healthyLab.jobs, surveyedAs: lastSurvey, &record)
             // Without jobs there is nothing to compare. If the recovery has removed a job, the survey reports that.
             guard !saved.jobs.isEmpty else { return }
-            record.survey?.savedBefore = try await healthyLab.savedData(by: jobs, in: .beside) {
+            record.survey?.savedBefore = try await healthyLab.savedData(in: .beside) {
                 lab.say("running the scheduled jobs without the fault, to see what they save")
             }
             record.survey?.savedAfter = saved

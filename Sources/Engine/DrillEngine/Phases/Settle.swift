@@ -1,8 +1,11 @@
 import Boundary
+import DrillLab
 import DrillManifest
 import Evidence
+import FaultsAndProbes
 import Judges
 import Machines
+import Provisioning
 import Surveys
 
 /// Waits until the lab is healthy with all its replicas, the fault is gone, and every store accepts writes again.
@@ -49,7 +52,7 @@ struct Settle: Phase {
         } catch let ending as DrillEnding {
             throw Objection(ending, cause: .faultRemains)
         }
-        if case .unproven(let reason) = end {
+        if case .unknown(let reason) = end {
             record.doubts.append(.unproven(.faultRemains, Explanation([reason])))
         }
         if case .noted(let note) = end { record.note(quoting: note) }
@@ -218,11 +221,11 @@ struct Settle: Phase {
     /// Describes how the lab differs from its baseline; nil if it matches.
     ///
     /// An error that may go away is returned as a difference, so that the caller tries again.
-    private func difference(from baseline: any Baseline, in lab: CaseContext, mayCheckAgain: () -> Bool)
+    private func difference(from baseline: Baseline, in lab: CaseContext, mayCheckAgain: () -> Bool)
         async throws -> String?
     {
         do {
-            return try await baseline.change(in: lab.system.sandbox)
+            return try await lab.system.change(since: baseline)
         } catch let error where error is DrillError || error is NotYet {
             return "\(error)"
         } catch let error where (error is ControlError || error is MachineError) && mayCheckAgain() {

@@ -1,7 +1,9 @@
 import Boundary
+import DrillLab
 import DrillManifest
 package import Evidence
 package import Judges
+import Provisioning
 
 /// Watches the units and containers that have died or are new since the fault or the change, and records which run.
 package struct WatchCrashes: Phase {

@@ -1,6 +1,8 @@
 import Boundary
+import DrillLab
 import DrillManifest
 package import Evidence
+import FaultsAndProbes
 package import Judges
 import Runbooks
 import Surveys

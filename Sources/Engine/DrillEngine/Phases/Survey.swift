@@ -1,3 +1,4 @@
+import DrillLab
 import DrillManifest
 package import Evidence
 package import Judges
@@ -66,7 +67,7 @@ struct TryRemakingFiles: Phase {
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, !Ruling.hasFailedEarly(record), !record.hasLostClaim else { return }
         // The test needs the lab without the change. The quiet runs use that lab too.
-        guard let base = lab.quietRuns?.lab as? QuietRunMaker else { return }
+        guard let base = lab.quietRuns?.maker else { return }
         guard let trials = record.survey?.remakeTrials(by: rules), !trials.isEmpty else { return }
         lab.say("trying whether a restart makes the changed files again")
         do {

@@ -1,4 +1,5 @@
 import Boundary
+import DrillLab
 import Evidence
 import Foundation
 import Judges
@@ -13,7 +14,7 @@ struct TryPlainRestart: Phase {
     let cause = Verdict.Cause.outage
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let base = lab.quietRuns?.lab as? QuietRunMaker, let change = record.change,
+        guard let base = lab.quietRuns?.maker, let change = record.change,
             let survey = record.survey, let after = survey.readings.first?.after
         else { return }
         let restart = PlainRestart(from: survey.before, to: after, usersOfImages: change.usersOfImages ?? [])

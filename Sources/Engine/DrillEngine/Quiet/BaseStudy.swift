@@ -16,14 +16,13 @@ package struct BaseStudy: Sendable {
 
     package let quietRuns: QuietRuns
     private let lab: QuietRunMaker
-    private let jobs: any ScheduledJobs
+
     private let say: @Sendable (String) -> Void
 
-    package init(of fixture: DrillFixture, jobs: any ScheduledJobs, mayReboot: Bool, label: CaseLabel) {
-        let profile = fixture.environment.profile
-        self.jobs = jobs
+    package init(of fixture: DrillFixture, mayReboot: Bool, label: CaseLabel) {
+
         say = { label.say("\(label.title): \($0)") }
-        lab = QuietRunMaker(fixture: fixture, profile: profile, title: label.title, jobs: jobs)
+        lab = QuietRunMaker(fixture: fixture, title: label.title, startsJobs: true)
         quietRuns = QuietRuns(
             lab: lab, cache: fixture.environment.cache, shared: fixture.plainQuietRuns, mayReboot: mayReboot)
     }
@@ -31,7 +30,7 @@ package struct BaseStudy: Sendable {
     /// Returns the base's quiet runs, its answers to clients' requests, and the data that its scheduled jobs save.
     package func result(in place: QuietRuns.Place) async throws -> BaseMeasurements {
         var known = try await Measurements(
-            quietRuns: quietRuns.cachedPlainRuns(), savedByJobs: lab.cachedData(savedBy: jobs),
+            quietRuns: quietRuns.cachedPlainRuns(), savedByJobs: lab.cachedSavedData(),
             answers: quietRuns.cachedSpecification())
         // If the quiet runs are not cached, they need a sandbox. To save time, measure the rest there too.
         if known.quietRuns == nil { try await tryMeasuringAll(&known, in: place) }
@@ -95,7 +94,7 @@ package struct BaseStudy: Sendable {
 
         // 5. Run the scheduled jobs. They come late, because they may change the lab.
         if !hasBootFailed, known.savedByJobs == nil {
-            known.savedByJobs = try await lab.run(jobs, in: baseLab)
+            known.savedByJobs = try await lab.runJobs(in: baseLab)
         }
 
         // 6. Log in. A link behind a login may delete anything, so this comes last.
@@ -148,7 +147,7 @@ package struct BaseStudy: Sendable {
     > {
         if let known { return .success(known) }
         do {
-            let saved = try await lab.savedData(by: jobs, in: place) {
+            let saved = try await lab.savedData(in: place) {
                 say("running the scheduled jobs without the change, to see what they save")
             }
             return .success(saved)

@@ -1,4 +1,6 @@
+import DrillLab
 import Foundation
+import JobWatching
 import Judges
 import Machines
 import Surveys
@@ -9,33 +11,33 @@ extension QuietRunMaker {
     /// Returns which data the scheduled jobs of the healthy lab save, such as a nightly backup.
     ///
     /// - Parameter begins: Is called before a new sandbox runs the jobs. It is not called if the result is in the cache.
-    func savedData(by jobs: any ScheduledJobs, in place: QuietRuns.Place, begins: () -> Void) async throws
+    func savedData(in place: QuietRuns.Place, begins: () -> Void) async throws
         -> SavedData
     {
-        if let cached = try await cachedData(savedBy: jobs) { return cached }
+        if let cached = try await cachedSavedData() { return cached }
         begins()
         return try await ScratchSandbox.with(restore(in: place), of: profile) { scratch in
             // The clients write first. If a store were empty, nothing would show whether a job saves it.
             try await LedgerClients.write(to: scratch.system)
-            return try await run(jobs, in: scratch)
+            return try await runJobs(in: scratch)
         }
     }
 
-    func cachedData(savedBy jobs: any ScheduledJobs) async throws -> SavedData? {
-        let data = try? await fixture.environment.cache.data(kind: Self.kindOfSavedData, key: key(of: jobs))
+    func cachedSavedData() async throws -> SavedData? {
+        let data = try? await fixture.environment.cache.data(kind: Self.kindOfSavedData, key: keyOfJobs())
         return data.flatMap { try? JSONDecoder().decode(SavedData.self, from: $0) }
     }
 
     /// Runs the scheduled jobs, and returns and caches which data they save.
     ///
     /// The clients must already have written to the stores of this lab.
-    func run(_ jobs: any ScheduledJobs, in scratch: ScratchSandbox) async throws -> SavedData {
+    func runJobs(in scratch: ScratchSandbox) async throws -> SavedData {
         let savedData = try await jobs.run(
             in: scratch.system.sandbox, surveyedAs: scratch.survey(), changed: [:], except: [], afterEach: nil
         ) { _ in }
         if isWorthCaching(savedData) {
             try? await fixture.environment.cache.store(
-                JSONEncoder().encode(savedData), kind: Self.kindOfSavedData, key: key(of: jobs))
+                JSONEncoder().encode(savedData), kind: Self.kindOfSavedData, key: keyOfJobs())
         }
         return savedData
     }
@@ -52,7 +54,7 @@ extension QuietRunMaker {
         }
     }
 
-    private func key(of jobs: any ScheduledJobs) throws -> CacheKey {
+    private func keyOfJobs() throws -> CacheKey {
         var key = try key(of: .plain(restarts: false))
         key.add("jobs", string: jobs.program)
         return key

@@ -1,5 +1,7 @@
+import DrillLab
 import DrillManifest
 import Evidence
+import JobWatching
 import Judges
 import Machines
 import Runbooks
@@ -8,21 +10,22 @@ import Surveys
 /// Makes the quiet runs for one case, in new sandboxes that are restored from the same checkpoint as the case's.
 struct QuietRunMaker: QuietRunSource {
     let fixture: DrillFixture
-    let profile: any Profile
     let title: String
     /// The case that defines how the quiet runs back up the lab's data; if nil, they skip that backup.
     var drillCase: DrillCase?
     /// The simple HTTP GET requests of the case's section, each as a `Section` with just that one command.
     var requests: [Section] = []
-    /// The scheduled jobs that a quiet run starts; set only in `drillctl apply`.
-    var jobs: (any ScheduledJobs)?
+    /// Whether a quiet run starts the scheduled jobs; true only in `drillctl apply`.
+    var startsJobs = false
+
+    var profile: Profile { fixture.environment.profile }
+    var jobs: LabJobs { LabJobs(of: profile) }
 
     /// Whether a quiet run keeps its full surveys, as test data for this tool's own tests.
     var isRecorded: Bool {
         let wantsTestData = fixture.subject.settings.recordings != nil
         // Only the quiet runs of `drillctl apply` start scheduled jobs. Those runs can be too long to keep.
-        let isApplyCommand = jobs != nil
-        return wantsTestData && !isApplyCommand
+        return wantsTestData && !startsJobs
     }
 
     /// The key has every input that can affect the run's result.
@@ -31,7 +34,7 @@ struct QuietRunMaker: QuietRunSource {
         try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
         key.add("engine", string: PackageVersion.number)
         for (name, source) in SurveyRequest.modules { key.add("reader \(name)", string: source) }
-        try profile.abilities.addSurveyInputs(&key, plan.takesBackup ? drillCase : nil)
+        try profile.addSurveyInputs(to: &key, withBackupOf: plan.takesBackup ? drillCase : nil)
         if isRecorded { key.add("with its surveys", string: "") }
         key.add("plan", string: plan.words)
         if plan.repeatsRequests {
@@ -71,7 +74,7 @@ extension DrillFixture {
         let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
         let repeatableRequests = plan.section.requests.compactMap(\.alone)
         let lab = QuietRunMaker(
-            fixture: self, profile: profile, title: plan.title, drillCase: drillCase,
+            fixture: self, title: plan.title, drillCase: drillCase,
             requests: repeatableRequests)
         let mayReboot = drillCase?.skipRestart == nil
         let runsOfAllCases = plainQuietRuns

@@ -1,4 +1,5 @@
 import Basics
+import DrillLab
 import Foundation
 import Judges
 package import Machines
@@ -54,6 +55,9 @@ package struct QuietRuns: Sendable {
     let shared: Shared
     /// Whether the case may restart its machines after the recovery.
     let mayReboot: Bool
+
+    /// Makes further sandboxes of the healthy lab; nil only for the fake of a test.
+    var maker: QuietRunMaker? { lab as? QuietRunMaker }
 
     var plainPlan: QuietRun.Plan { .plain(restarts: mayReboot) }
 

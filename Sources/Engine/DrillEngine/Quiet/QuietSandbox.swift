@@ -1,5 +1,8 @@
+import DrillLab
+import JobWatching
 import Judges
 import Machines
+import Provisioning
 import Surveys
 
 /// A sandbox in which a quiet run takes place.
@@ -45,7 +48,7 @@ struct QuietSandbox {
             try await useLabLikeACase()
             try await Task.sleep(until: lastBoot + .seconds(stage.seconds))
         }
-        if completedStages == 0, plan.takesBackup { try await runScheduledJobs() }
+        if completedStages == 0, plan.takesBackup, source.startsJobs { try await runScheduledJobs() }
         completedStages += 1
         return try await result(of: stage)
     }
@@ -60,7 +63,7 @@ struct QuietSandbox {
     }
 
     private func runScheduledJobs() async throws {
-        _ = try await source.jobs?.run(
+        _ = try await source.jobs.run(
             in: system.sandbox, surveyedAs: first, changed: [:], except: [], afterEach: nil
         ) { _ in }
     }

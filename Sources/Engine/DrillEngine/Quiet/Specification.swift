@@ -1,8 +1,11 @@
 import Basics
+package import DrillLab
+import DrillManifest
 import Evidence
 import Foundation
 import Judges
 import Machines
+import Provisioning
 package import Questions
 package import Surveys
 
@@ -68,7 +71,7 @@ extension QuietRuns {
     package func specification(in place: Place, say: @Sendable (String) -> Void) async throws -> Specification
     {
         if let cached = await cachedSpecification() { return cached }
-        guard let lab = lab as? QuietRunMaker else { throw NotYet("the lab has no checkpoint") }
+        guard let lab = maker else { throw NotYet("the lab has no checkpoint") }
         say("asking the healthy lab what its clients get")
         let asked = try await ScratchSandbox.with(lab.restore(in: place), of: lab.profile, ask)
         var specification = asked.specification
@@ -85,14 +88,16 @@ extension QuietRuns {
     }
 
     /// Whether the manifest has `logins`.
-    var hasLogins: Bool { (lab as? QuietRunMaker)?.profile.abilities.logins != nil }
+    var hasLogins: Bool { !logins.isEmpty }
+
+    private var logins: [ProfileManifest.Login] { maker?.profile.manifest.logins ?? [] }
 
     /// The same for the pages behind the logins, whose links may change any data.
     func specificationBehindLogins(in place: Place, say: @Sendable (String) -> Void) async throws
         -> Specification
     {
         if let cached = await cachedSpecification(behindLogins: true) { return cached }
-        guard let lab = lab as? QuietRunMaker else { throw NotYet("the lab has no checkpoint") }
+        guard let lab = maker else { throw NotYet("the lab has no checkpoint") }
         say("asking the healthy lab what its users get after their logins")
         return try await ScratchSandbox.with(lab.restore(in: place), of: lab.profile, askBehindLogins)
     }
@@ -121,7 +126,7 @@ extension QuietRuns {
     private func keyOfAnswers(behindLogins: Bool) throws -> CacheKey {
         var key = try lab.key(of: plainPlan)
         for (name, source) in QuestionRequest.modules { key.add("question \(name)", string: source) }
-        if behindLogins { key.add("logins", string: (lab as? QuietRunMaker)?.profile.abilities.logins ?? "") }
+        if behindLogins { key.add("logins", string: "\(logins.map { [$0.url, $0.user, $0.password] })") }
         return key
     }
 

@@ -1,3 +1,4 @@
+package import DrillLab
 package import Evidence
 package import Runbooks
 

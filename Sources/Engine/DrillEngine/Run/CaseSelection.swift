@@ -1,7 +1,8 @@
+package import DrillLab
 import DrillManifest
 package import Evidence
 import Foundation
-package import Machines
+import Machines
 import Runbooks
 import StrictYAML
 
@@ -21,7 +22,7 @@ package enum CaseSelection {
     ///
     /// - Throws: `DrillError` for a drill or a text that matches nothing.
     package static func cases(
-        of profile: any Profile, drills names: [String], matching texts: [String]
+        of profile: Profile, drills names: [String], matching texts: [String]
     ) throws -> [DrillCase] {
         let wantedNames = Set(try names.map { name in try profile.drill(named: name).name })
         let drills = profile.drills.filter { wantedNames.isEmpty || wantedNames.contains($0.name) }
@@ -66,7 +67,7 @@ package enum CaseSelection {
     ///   - texts: The names of cases, or parts of such names.
     /// - Throws: `DrillError` for a name or a text that matches nothing.
     package static func casesAndGates(
-        of profile: any Profile, named names: [String], matching texts: [String]
+        of profile: Profile, named names: [String], matching texts: [String]
     ) throws -> (cases: [DrillCase], gates: [FidelityGate]) {
         let selectsEverything = names.isEmpty && texts.isEmpty
         let selectedGates = selectsEverything ? profile.gates : gates(of: profile, named: names)
@@ -77,7 +78,7 @@ package enum CaseSelection {
         return (selectedCases, selectedGates)
     }
 
-    private static func gates(of profile: any Profile, named names: [String]) -> [FidelityGate] {
+    private static func gates(of profile: Profile, named names: [String]) -> [FidelityGate] {
         let wantedNames = names.map { $0.lowercased() }
         return profile.gates.filter { gate in wantedNames.contains(gate.name.lowercased()) }
     }
@@ -87,23 +88,11 @@ package enum CaseSelection {
     /// For an empty `text`, the result names all drills and all fidelity gates.
     ///
     /// - Throws: `DrillError` for a case that no drill has.
-    package static func drills(of profile: any Profile, having text: String) throws -> [String] {
+    package static func drills(of profile: Profile, having text: String) throws -> [String] {
         let chosen = try Selection(cases: names(in: text)).choose(from: profile)
         return chosen.names
     }
 
-    static func drill(named name: String, of profile: some Profile) throws -> DrillDefinition {
-        guard let drill = profile.drills.first(where: { $0.name.lowercased() == name.lowercased() }) else {
-            let names = profile.drills.map(\.name) + profile.gates.map(\.name)
-            throw DrillError(
-                "no drill is called \(name)",
-                lastSeen: NearestName.to(name, among: names).map { nearest in
-                    "the most similar name in profile \(profile.name) is \(nearest)"
-                },
-                next: "name one of \(names.joined(separator: ", "))")
-        }
-        return drill
-    }
 }
 
 extension DrillEnvironment {
@@ -135,9 +124,20 @@ extension DrillEnvironment {
     }
 }
 
-extension Provider {
-    /// The factor by which the timeouts of a manifest are multiplied.
+extension Profile {
+    /// Returns the drill with this name, in any letter case.
     ///
-    /// VMs get more time, because an emulated VM takes minutes to boot.
-    package var slowdown: Int { capabilities.contains(.ownKernel) ? 10 : 1 }
+    /// - Throws: `DrillError` if there is no such drill. The error lists all names, and may suggest a similar one.
+    package func drill(named wanted: String) throws -> DrillDefinition {
+        guard let drill = drills.first(where: { $0.name.lowercased() == wanted.lowercased() }) else {
+            let names = drills.map(\.name) + gates.map(\.name)
+            throw DrillError(
+                "no drill is called \(wanted)",
+                lastSeen: NearestName.to(wanted, among: names).map { nearest in
+                    "the most similar name in profile \(name) is \(nearest)"
+                },
+                next: "name one of \(names.joined(separator: ", "))")
+        }
+        return drill
+    }
 }

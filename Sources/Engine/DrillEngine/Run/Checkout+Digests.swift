@@ -1,3 +1,4 @@
+package import DrillLab
 package import DrillManifest
 package import Evidence
 import Foundation
@@ -7,7 +8,7 @@ extension Checkout {
     /// Computes the digests of the profile's files, of the files that its runbook calls, and of this program.
     ///
     /// A verdict records these digests, so that the gate can tell whether the files have changed since.
-    package func digests(of profile: any Profile) throws -> Digests {
+    package func digests(of profile: Profile) throws -> Digests {
         let git = Git(in: path)
         let materials = materials(of: profile)
         var digests = try digestsOfFiles(of: profile, materials: materials, git: git)
@@ -22,7 +23,7 @@ extension Checkout {
         return digests
     }
 
-    private func digestsOfFiles(of profile: any Profile, materials: ProfileMaterials, git: Git) throws
+    private func digestsOfFiles(of profile: Profile, materials: ProfileMaterials, git: Git) throws
         -> Digests
     {
         if let userFolder = profile.profileFiles.tree?.folder {
@@ -33,13 +34,13 @@ extension Checkout {
     }
 
     /// Nil if the runbook's steps call no files, or if the runbook cannot be read.
-    private func digestOfFilesThatRunbookCalls(in profile: any Profile) throws -> String? {
+    private func digestOfFilesThatRunbookCalls(in profile: Profile) throws -> String? {
         guard let runbook = try? profile.runbook() else { return nil }
         // Every section has the same list of files, so the first section is enough.
         return try runbook.sections.first?.context.digestOfFiles()
     }
 
-    private func materials(of profile: any Profile) -> ProfileMaterials {
+    private func materials(of profile: Profile) -> ProfileMaterials {
         if let folder = profile.profileFiles.tree?.folder {
             return ProfileMaterials(named: profile.name, coversRepository: folder == path)
         }
@@ -72,7 +73,7 @@ extension Checkout {
     }
 
     /// Returns the digest of each clone by its name; nil if there are no clones.
-    private func digestsOfClones(of profile: any Profile) -> [String: String]? {
+    private func digestsOfClones(of profile: Profile) -> [String: String]? {
         let clones = profile.profileFiles.clones.map { clone in (clone.seed.name, clone.content) }
         return clones.isEmpty ? nil : Dictionary(uniqueKeysWithValues: clones)
     }

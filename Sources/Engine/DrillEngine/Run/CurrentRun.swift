@@ -1,4 +1,5 @@
 import Boundary
+import DrillLab
 import DrillManifest
 package import Evidence
 package import Foundation
@@ -27,7 +28,7 @@ package actor CurrentRun {
     private let openedEvidence = Once<EvidenceRun>()
     private let digests = Once<Digests>()
     private let observedParity = Once<Inspection.Parity>()
-    private let baseline = Once<any Baseline>()
+    private let baseline = Once<Baseline>()
     private nonisolated let openedFolders = Mutex<(evidence: URL, secrets: String)?>(nil)
     private let missedCases = MissedCases()
 
@@ -188,7 +189,7 @@ package actor CurrentRun {
     }
 
     /// The first case that asks reads the baseline; if that fails, each waiting case tries with its own sandbox.
-    private func sharedBaseline(readFrom system: any RunningLab) async throws -> any Baseline {
+    private func sharedBaseline(readFrom system: any RunningLab) async throws -> Baseline {
         try await eventually("the lab's state is recorded", within: .seconds(240), every: .seconds(1)) {
             [baseline] in
             try await baseline.value { try await system.baseline() }
@@ -213,7 +214,7 @@ extension VerdictDraft {
         hasDrift = parity.drift != nil
     }
 
-    fileprivate mutating func addDetails(of spare: SpareSandbox.Taken, profile: any Profile) {
+    fileprivate mutating func addDetails(of spare: SpareSandbox.Taken, profile: Profile) {
         if let reading = spare.reading, reading.isValid(for: profile) { earlyReading = reading }
         if spare.age > .seconds(60) {
             verdict.note(

@@ -1,3 +1,4 @@
+package import DrillLab
 package import DrillManifest
 package import Evidence
 package import Machines
@@ -8,7 +9,7 @@ package struct DrillEnvironment: Sendable {
     /// The project that the drills run from.
     package let checkout: Checkout
     /// The profile that describes the lab.
-    package let profile: any Profile
+    package let profile: Profile
     /// The provider that creates the lab's machines.
     package let provider: any Provider
     /// The cache of machine images, provisioned disks and checkpoints.
@@ -24,14 +25,12 @@ package struct DrillEnvironment: Sendable {
     ///
     /// If false, the project is deployed again after each restore.
     package var savesDeployment = true
-    /// Runs the lab's scheduled jobs, and finds out which data they save.
-    package var jobs: (any ScheduledJobs)?
     /// Throws if this host could start the lab's build, but not end it.
     package var checkHost: @Sendable () throws -> Void = {}
 
     /// Opens the caches of this user; nothing is built or started yet.
     package init(
-        checkout: Checkout, profile: any Profile, provider: any Provider,
+        checkout: Checkout, profile: Profile, provider: any Provider,
         say: @escaping @Sendable (String) -> Void
     ) throws {
         self.checkout = checkout
@@ -116,5 +115,21 @@ package struct DrillEnvironment: Sendable {
         plan.say = say
         plan.recordings = settings.recordings
         return plan
+    }
+}
+
+extension DrillEnvironment {
+
+    /// Its profile, for a command that applies changes.
+    ///
+    /// - Throws: `DrillError` outside a project, where there are only the installed files.
+    package func profileForChanges() throws -> Profile {
+        guard checkout.kind != .installation else {
+            throw DrillError(
+                "this folder belongs to no project",
+                lastSeen: "it has neither drills/NAME/\(ProfileManifest.fileName) nor \(ProjectLink.file)",
+                next: ProjectLink.adviceWithoutProject)
+        }
+        return profile
     }
 }

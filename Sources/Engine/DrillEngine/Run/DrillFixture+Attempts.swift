@@ -1,3 +1,4 @@
+import DrillLab
 import DrillManifest
 package import Evidence
 package import Machines

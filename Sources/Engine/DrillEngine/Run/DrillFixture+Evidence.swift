@@ -1,7 +1,9 @@
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation
 import Machines
+import Provisioning
 
 extension DrillFixture {
     func openRun(on shelf: EvidenceShelf, in store: EvidenceStore?, digests: Digests) async throws
@@ -48,7 +50,7 @@ extension DrillFixture {
     /// Returns the outside hosts that the lab may download from during the run; nil if there are none.
     private func reachableHosts() -> [String]? {
         // When a change is applied, the lab runs first the old project and then the changed one, so the hosts of both count.
-        let hosts = [environment, subject].flatMap(\.profile.abilities.hostsDuringDrills)
+        let hosts = [environment, subject].flatMap(\.profile.hostsDuringDrills)
         return hosts.isEmpty ? nil : Set(hosts).sorted()
     }
 

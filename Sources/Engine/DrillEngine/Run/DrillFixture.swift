@@ -1,3 +1,5 @@
+import Basics
+package import DrillLab
 import DrillManifest
 package import Evidence
 import Foundation
@@ -14,11 +16,11 @@ package struct DrillFixture: Sendable {
     }
 
     /// The project, profile and host.
-    package let environment: DrillEnvironment
+    @Indirect package private(set) var environment: DrillEnvironment
     /// The builder that restores the checkpoint.
-    package let builder: CheckpointBuilder
+    @Indirect package private(set) var builder: CheckpointBuilder
     /// The healthy lab that every case begins with.
-    package let checkpoint: Checkpoint
+    @Indirect package private(set) var checkpoint: Checkpoint
 
     /// The project's commit when the profile's files were read; nil if that is not known.
     package var preparedAt: Commit?
@@ -26,7 +28,7 @@ package struct DrillFixture: Sendable {
     ///
     /// This is usually the same as `environment`. When a change is applied, `subject` is the project with the change,
     /// and `environment` is the project before the change.
-    package var subject: DrillEnvironment
+    @Indirect package var subject: DrillEnvironment
     /// Nil if no sandbox is prepared in advance.
     package var spare: SpareSandbox?
     /// Whether the software versions are read from the machines even if the cache has them.

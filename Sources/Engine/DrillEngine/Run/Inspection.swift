@@ -1,8 +1,10 @@
 import Boundary
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation
 import Machines
+import Provisioning
 
 /// Checks a restored sandbox before a fault is injected: its isolation, and the software versions in it.
 struct Inspection: Sendable {
@@ -35,7 +37,7 @@ struct Inspection: Sendable {
         }
     }
 
-    let profile: any Profile
+    let profile: Profile
     let system: any RunningLab
     private var sandbox: Sandbox { system.sandbox }
 
@@ -74,8 +76,8 @@ struct Inspection: Sendable {
         var key = CacheKey()
         try key.add("checkpoint", file: checkpoint.entry.manifest)
         try key.add("declared", file: "\(profile.folder)/parity.yml")
-        key.add("stand-ins", string: "\(profile.abilities.standIns.map(\.component))")
-        try profile.abilities.addSurveyInputs(&key, nil)
+        key.add("stand-ins", string: "\(profile.standIns.map(\.component))")
+        try profile.addSurveyInputs(to: &key, withBackupOf: nil)
         key.add("engine", string: PackageVersion.number)
         // The host's kernel is part of the key, because containers run on it.
         key.add("kernel", string: HostFiles.text("/proc/version") ?? "")
@@ -92,7 +94,7 @@ struct Inspection: Sendable {
     }
 
     private func builtInStandIns(missingFrom manifest: ParityManifest) -> [ParityManifest.Component] {
-        profile.abilities.standIns.filter { standIn in manifest.component(standIn.component) == nil }
+        profile.standIns.filter { standIn in manifest.component(standIn.component) == nil }
     }
 
     private func observeAll(_ components: [ParityManifest.Component]) async throws -> [ParityObservation] {

@@ -1,4 +1,5 @@
 package import Boundary
+package import DrillLab
 import DrillManifest
 package import Machines
 package import Operator
@@ -6,7 +7,7 @@ package import Runbooks
 
 extension Profile {
     package func knowledge(cache: Cache) throws -> CheckedProfile {
-        try abilities.checked(cache).with(manualSteps: manualSteps(), production: production())
+        try checked(cache: cache).with(manualSteps: manualSteps(), production: production())
     }
 }
 

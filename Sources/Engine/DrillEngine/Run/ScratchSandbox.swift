@@ -1,3 +1,4 @@
+package import DrillLab
 import Evidence
 import Foundation
 import Judges
@@ -9,7 +10,7 @@ package import Surveys
 /// A temporary sandbox for trying out runbook sections; it produces no verdict and no evidence.
 package struct ScratchSandbox: Sendable {
     package let system: any RunningLab
-    private let profile: any Profile
+    private let profile: Profile
     private let secrets: [String: String]
     private let journal: Journal
 
@@ -24,7 +25,7 @@ package struct ScratchSandbox: Sendable {
 
     /// Checks the isolation of a restored sandbox, calls `work` with it, and then deletes the sandbox.
     static func with<Value>(
-        _ sandbox: Sandbox, of profile: any Profile, _ work: (ScratchSandbox) async throws -> Value
+        _ sandbox: Sandbox, of profile: Profile, _ work: (ScratchSandbox) async throws -> Value
     )
         async throws -> Value
     {

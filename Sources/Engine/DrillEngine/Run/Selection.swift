@@ -1,3 +1,4 @@
+package import DrillLab
 package import DrillManifest
 import Foundation
 import Runbooks
@@ -50,7 +51,7 @@ package struct Selection: Sendable {
     ///
     /// - Parameter checkout: The project whose map is read; by default, the project in the current folder.
     /// - Throws: `DrillError` for a name that matches nothing.
-    package func choose(from profile: any Profile, in checkout: Checkout? = nil) throws -> Chosen {
+    package func choose(from profile: Profile, in checkout: Checkout? = nil) throws -> Chosen {
         if let given { return Chosen(cases: given) }
         let names = isStale ? try staleDrills(of: profile, in: checkout) : drills
         if isStale, names.isEmpty { return Chosen() }
@@ -64,7 +65,7 @@ package struct Selection: Sendable {
         return Chosen(cases: chosenCases, gates: chosen.gates)
     }
 
-    private func chooseWithVariants(named names: [String], from profile: any Profile, in checkout: Checkout?)
+    private func chooseWithVariants(named names: [String], from profile: Profile, in checkout: Checkout?)
         throws -> (cases: [DrillCase], gates: [FidelityGate])
     {
         let named = try CaseSelection.casesAndGates(of: profile, named: names, matching: [])
@@ -75,7 +76,7 @@ package struct Selection: Sendable {
         return (matchingCases, asksOnlyForCases ? [] : named.gates)
     }
 
-    private func staleDrills(of profile: any Profile, in checkout: Checkout?) throws -> [String] {
+    private func staleDrills(of profile: Profile, in checkout: Checkout?) throws -> [String] {
         guard drills.isEmpty, cases.isEmpty else {
             throw DrillError(
                 "--stale selects the drills from RECOVERY_MAP.md",
@@ -88,7 +89,7 @@ package struct Selection: Sendable {
         return staleStandings.map(\.row.drill)
     }
 
-    private static func addingVariants(to cases: [DrillCase], of profile: any Profile, in checkout: Checkout?)
+    private static func addingVariants(to cases: [DrillCase], of profile: Profile, in checkout: Checkout?)
         throws -> [DrillCase]
     {
         let runbook = try profile.runbook()

@@ -1,10 +1,12 @@
+import Basics
+import DrillLab
 package import DrillManifest
 package import Evidence
 
 /// The facts for a verdict that are known before the case begins, such as the commit.
 package struct VerdictDraft: Sendable {
     /// The verdict, which does not name its drill and case yet.
-    package var verdict = Verdict(drill: "", case: "")
+    @Indirect package var verdict = Verdict(drill: "", case: "")
     /// The reason why no fault may be injected, which makes the case unproven; nil if the case may run.
     ///
     /// These are the possible reasons:
@@ -15,7 +17,7 @@ package struct VerdictDraft: Sendable {
     /// Whether the case may not run because the lab's software versions differ from those that `parity.yml` lists.
     var hasDrift = false
     /// It is read before any fault, and is nil if reading failed.
-    var baseline: (any Baseline)?
+    var baseline: Baseline?
     /// Returns nil for a case that has no quiet runs.
     package var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
     /// Whether the case's sandbox is still needed after the verdict, as with `KEEP=1`.

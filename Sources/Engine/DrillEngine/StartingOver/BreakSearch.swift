@@ -89,6 +89,6 @@ extension Attempt {
     /// Whether this attempt lost a write, or its surveys found a difference.
     fileprivate var hasLostSomething: Bool {
         verdict.cause == .ledger || verdict.survey?.differences.isEmpty == false
-            || LedgerCheck.all(in: record).contains(where: \.showsLoss)
+            || LedgerComparison.all(in: record).contains(where: \.showsLoss)
     }
 }

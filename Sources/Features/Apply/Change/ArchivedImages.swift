@@ -1,8 +1,7 @@
 import Basics
+import DrillLab
 import DrillManifest
 import Evidence
-import Judges
-import ManifestLab
 import Provisioning
 
 /// The images that a lab has only as archives, although their source is in its repositories.
@@ -13,7 +12,7 @@ struct ArchivedImages {
     private let images: [ImageName]
 
     /// Nil unless some of the files lie beside a Dockerfile that the manifest does not name.
-    init?(of profile: ManifestProfile, for files: [String]) async throws {
+    init?(of profile: Profile, for files: [String]) async throws {
         guard let gitOps = profile.gitOps else { return nil }
         let all = profile.profileFiles.ownPaths + profile.filesOfClones
         let dockerfiles = Dockerfiles(among: all, repositories: gitOps.settings.repositories)
@@ -42,7 +41,8 @@ struct ArchivedImages {
                 return file
             }
             if own.contains(where: { brought.contains(where: $0.covers) }) { return nil }
-            return .init(file.path, because: UnbuiltImage.reason(for: own.map(\.description)))
+            let names = own.map(\.description).joined(separator: " or ")
+            return .init(file.path, because: "the lab has only an archive of \(names)", miss: .image)
         }
     }
 

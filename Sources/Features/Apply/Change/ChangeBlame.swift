@@ -24,7 +24,7 @@ struct ChangeBlame {
                 next: "If production has this file, write a stand-in with a `run` step before the plays, "
                     + "under `provision` in the manifest.")
         }
-        if failure.error.contains("the cluster has no such kind; if production has its operator") {
+        if failure.lacksOperator {
             return .unproven(.check, Explanation(facts), next: "Add that line, and apply the change again.")
         }
         guard failure.isOfAStep, let lack = TaskObstacle(shownBy: failure.error) else {

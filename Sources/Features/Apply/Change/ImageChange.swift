@@ -1,14 +1,14 @@
 import Basics
+import DrillLab
 import DrillManifest
 import Evidence
 import Judges
-import ManifestLab
 import Provisioning
 
 /// What a change does to the user's own images, and so which of its files reach production inside an image.
 struct ImageChange {
     /// Both have their images built.
-    let before: ManifestProfile, after: ManifestProfile
+    let before: Profile, after: Profile
 
     /// The images that differ from the base's.
     var new: [OwnImage] {

@@ -1,6 +1,6 @@
+package import DrillLab
 package import DrillManifest
 import Foundation
-package import ManifestLab
 
 /// The repositories of a lab as they were before a change, each checked out beside its working tree.
 ///
@@ -25,7 +25,7 @@ package struct LabRevisions: Sendable {
     ///   - mayBeSame: Whether the change is more than its files, so that none has to differ.
     /// - Throws: `DrillError` if there is no such base, or if nothing differs.
     package init(
-        of profile: ManifestProfile, in checkout: Checkout, since base: String, here: String?,
+        of profile: Profile, in checkout: Checkout, since base: String, here: String?,
         mayBeSame: Bool = false
     ) throws {
         let all = profile.profileFiles.clones
@@ -61,7 +61,7 @@ package struct LabRevisions: Sendable {
     }
 
     /// - Parameter base: Nil if the user is in another repository.
-    private mutating func addProject(_ checkout: Checkout, of profile: ManifestProfile, since base: String?)
+    private mutating func addProject(_ checkout: Checkout, of profile: Profile, since base: String?)
         throws
     {
         guard base != nil || Self.hasEdits(checkout.path) else { return }

@@ -1,4 +1,4 @@
-import DrillEngine
+import DrillLab
 import Evidence
 import Judges
 

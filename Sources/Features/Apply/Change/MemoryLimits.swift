@@ -1,4 +1,4 @@
-import DrillEngine
+import DrillLab
 
 /// Finds the memory limits that a change adds or lowers.
 ///

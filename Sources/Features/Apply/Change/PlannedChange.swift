@@ -1,19 +1,19 @@
 package import DrillEngine
+package import DrillLab
 import DrillManifest
 import Evidence
 import Machines
-package import ManifestLab
 import Provisioning
 
 /// A change of nothing but planned-only roots, which their plans judge without any machine.
 package struct PlannedChange: Sendable {
-    private let profile: ManifestProfile
+    private let profile: Profile
     private let files: [String]
     private let gate: PlanGate
 
     /// Nil if a changed file can take effect in a lab, or if a plan needs one.
-    package init?(_ change: ProfileChange, to profile: ManifestProfile) {
-        guard let gate = profile.gateComponents["Plan"] as? PlanGate else { return nil }
+    package init?(_ change: ProfileChange, to profile: Profile) {
+        guard let gate = profile.planGate else { return nil }
         let roots = gate.roots.filter(\.isPlannedOnly)
         let states = roots.map(\.state)
         let inputs = ProvisioningInputs(of: profile)

@@ -1,11 +1,10 @@
 import Boundary
-import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation
 import Judges
 package import Machines
-import ManifestLab
 import PinnedTools
 import Provisioning
 
@@ -35,7 +34,7 @@ extension ProfileChange {
     }
 }
 
-extension ManifestProfile {
+extension Profile {
     /// What its `parity.yml` lists under `ignores`.
     ///
     /// A project's copy may be older than the built-in base's own file.

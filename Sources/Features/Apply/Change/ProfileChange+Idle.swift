@@ -1,9 +1,9 @@
 import Basics
 import Boundary
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation
-import ManifestLab
 import Provisioning
 
 extension ProfileChange {
@@ -21,7 +21,7 @@ extension ProfileChange {
     }
 }
 
-extension ManifestProfile {
+extension Profile {
     /// Whether the lab or a drill may read one of these files, other than inside an image.
     fileprivate func mayUse(_ files: [String]) -> Bool {
         guard let gitOps else { return !Rollout(of: files, in: self).isEmpty || namesInDrills(files) }

@@ -1,5 +1,4 @@
-import DrillEngine
-import ManifestLab
+import DrillLab
 package import Surveys
 
 extension ProfileChange {

@@ -1,12 +1,12 @@
 import Boundary
-import DrillEngine
+import DrillLab
 import DrillManifest
 import EmbeddedPython
 import FaultsAndProbes
 import Foundation
 package import Judges
 package import Machines
-import ManifestLab
+import Provisioning
 
 extension ProfileChange {
     package func applicationsWithOwedHooks(in sandbox: Sandbox) async throws -> [String] {
@@ -47,16 +47,17 @@ extension ProfileChange {
         }
     }
 
-    /// Reads what would not work in production, and compares it with an earlier reading.
-    package func hazards(since base: WorkloadRecord.Hazards?, on place: String?, in sandbox: Sandbox)
-        async throws
-        -> WorkloadRecord.Hazards
-    {
-        let command = Python.command(running: Python.Components.hazards, importing: ["workloads"])
-        let arguments = [before.gitOps == nil ? "own" : "built-in", base?.state ?? "null"]
+    package func objects(on place: String?, in sandbox: Sandbox) async throws -> ClusterObjects {
+        let command = Python.command(running: Python.Components.cluster_objects, importing: ["workloads"])
         let printed = try await before.testbed(in: sandbox)
-            .output(of: command + arguments, on: place, timeout: .seconds(60))
-        return try JSONDecoder().decode(WorkloadRecord.Hazards.self, from: Data(printed.utf8))
+            .output(
+                of: command + [before.gitOps == nil ? "own" : "built-in"], on: place, timeout: .seconds(60))
+        return try JSONDecoder().decode(ClusterObjects.self, from: Data(printed.utf8))
+    }
+
+    /// The faults with which the last rollout has begun and ended; nil unless the lab is a built-in cluster.
+    func faults(in sandbox: Sandbox) throws -> ClusterFaults? {
+        try after.gitOps?.faults(in: after.testbed(in: sandbox))
     }
 
     /// Tries some probes at once; one replica stands for the others.

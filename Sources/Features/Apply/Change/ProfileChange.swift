@@ -1,12 +1,13 @@
+import Basics
 import Boundary
 import ContainerProvider
 package import DrillEngine
+package import DrillLab
 package import DrillManifest
 package import Evidence
 import Foundation
 package import Judges
 package import Machines
-package import ManifestLab
 import PinnedTools
 import Provisioning
 package import Surveys
@@ -15,17 +16,17 @@ package import Surveys
 package struct ProfileChange: Sendable {
     package let base: String
     /// The profile as the base has it.
-    package private(set) var before: ManifestProfile
+    package private(set) var before: Profile
     /// The files that differ, relative to the profile's files.
     package let files: [String]
     /// The losses that are meant, as in a case's `mayDiffer`.
     package var mayDiffer: [String] = []
     /// What the lab ignores, once ``foresee(on:progress:)`` has found that out.
-    var ignored: IgnoredRecord?
-    private(set) var after: ManifestProfile
+    @Indirect var ignored: IgnoredRecord?
+    private(set) var after: Profile
     /// Why an image could not be built, once ``buildImages(given:progress:)`` has tried that.
-    private(set) var buildFailure: Objection?
-    private var rollout: Rollout
+    @Indirect private(set) var buildFailure: Objection?
+    @Indirect private var rollout: Rollout
     /// Whether `provision` must run again, whatever the files are.
     private var provisions = false
     private let slowdown: Int
@@ -34,7 +35,7 @@ package struct ProfileChange: Sendable {
     private var section: String?
 
     /// Compares a profile with the one that the bases of its repositories have.
-    package init(of after: ManifestProfile, in environment: DrillEnvironment, since bases: LabRevisions)
+    package init(of after: Profile, in environment: DrillEnvironment, since bases: LabRevisions)
         throws
     {
         let copies = bases.clones.mapValues(\.checkout.path)
@@ -44,7 +45,7 @@ package struct ProfileChange: Sendable {
                     in: project.checkout, at: environment.checkout.relativePath(of: after.folder),
                     called: "\(project.commit.prefix(12)):", clones: copies)
             } else {
-                try ManifestProfile(
+                try Profile(
                     name: after.name, manifest: after.manifest,
                     collections: environment.checkout.ansibleCollections, clones: copies)
             }
@@ -103,7 +104,7 @@ package struct ProfileChange: Sendable {
     }
 
     /// The change that a section makes in the running lab; no file differs.
-    init(following section: String, in profile: ManifestProfile, environment: DrillEnvironment) {
+    init(following section: String, in profile: Profile, environment: DrillEnvironment) {
         self.section = section
         before = profile.asBase(of: profile)
         after = profile
@@ -186,8 +187,8 @@ package struct ProfileChange: Sendable {
             )
         }
         // Only against the base's state does a plan show what the change deletes. A module may read any file.
-        guard let plan = after.gateComponents["Plan"] else { return }
-        try await plan.check(run, of: after, in: rollout.deliver(to: run.system.sandbox))
+        guard let plan = after.planGate else { return }
+        try await plan.check(plan.roots, in: run, of: after, on: rollout.deliver(to: run.system.sandbox))
     }
 
     /// In production, Debian's mirror has had the new packages all along.
@@ -215,7 +216,7 @@ package struct ProfileChange: Sendable {
         return blame.objection(to: failure)
     }
 
-    private func text(of file: String, in profile: ManifestProfile) -> String {
+    private func text(of file: String, in profile: Profile) -> String {
         HostFiles.text(profile.profileFiles.hostPath(of: file)) ?? ""
     }
 
@@ -277,7 +278,7 @@ package struct ProfileChange: Sendable {
     }
 }
 
-extension ManifestProfile {
+extension Profile {
     /// The same profile in a copy of its project, or in another revision of it.
     ///
     /// - Parameters:
@@ -286,20 +287,13 @@ extension ManifestProfile {
     ///   - clones: By the name of a seeded clone, a folder to take in its place.
     package func counterpart(
         in copy: Checkout, at place: String, called prefix: String = "", clones: [String: String] = [:]
-    ) throws -> Self {
+    ) throws -> Profile {
         let other = try ProfileManifest(
             folder: "\(copy.path)/\(place)", name: "\(prefix)\(place)/\(ProfileManifest.fileName)")
-        return try ManifestProfile(
+        return try Profile(
             name: name, manifest: other, collections: copy.ansibleCollections,
             original: manifest.files.folder,
             clones: clones)
     }
 
-    /// The same as the base of a change that leads to another profile.
-    fileprivate func asBase(of changed: ManifestProfile) -> ManifestProfile {
-        var base = self
-        base.isBaseOfChange = true
-        base.folderInClone = changed.folder
-        return base
-    }
 }

@@ -1,10 +1,10 @@
 import Basics
+import DrillLab
 import DrillManifest
 import Foundation
-import ManifestLab
 import Surveys
 
-extension ManifestProfile {
+extension Profile {
     /// Those of a survey's files and of the words in its Secrets that this profile's repositories have too, by their digests.
     func digests(sharedWith survey: LabSurvey) -> Set<String> {
         let paths = (manifest.files.tree?.paths ?? ProvisioningInputs(of: self).all) + filesOfClones

@@ -1,17 +1,15 @@
 import Boundary
-import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation
-import Judges
-import ManifestLab
 import PinnedTools
 import Provisioning
 import StrictYAML
 
 /// Finds the changed files that could not take effect in a lab, and says why.
 struct UnappliedFiles {
-    let before: ManifestProfile, after: ManifestProfile
+    let before: Profile, after: Profile
     /// The files that no step of `provision` has opened.
     let unopened: Set<String>
     /// The files and folders from which a GitOps lab is deployed; nil if that is not known.
@@ -26,11 +24,10 @@ struct UnappliedFiles {
             URL(filePath: manifest.folder).standardizedFileURL.path.dropFirst(manifest.files.folder.count + 1)
         )
         return files.compactMap { path in
-            if let reason = reasonInSandbox(for: path) ?? reasonNotToRun(path) {
-                return .init(path, because: reason)
-            }
+            if let reason = reasonInSandbox(for: path) { return .init(path, because: reason) }
+            if let skipped = withSkippedPlay(path) { return skipped }
             // The gate `Plan` has judged these.
-            guard !path.lies(in: after.gateComponents.values.flatMap(\.plannedOnly)) else { return nil }
+            guard !path.lies(in: after.plannedOnly) else { return nil }
             guard !after.changes.contains(where: { $0.entry.covers(path) }) else { return nil }
             if path.relative(to: folder) == ProfileManifest.fileName {
                 return hasOtherSteps ? nil : .init(path, because: nil)
@@ -52,7 +49,7 @@ struct UnappliedFiles {
     }
 
     private var hasOtherSteps: Bool {
-        func text(_ key: String, _ profile: ManifestProfile) -> String? {
+        func text(_ key: String, _ profile: Profile) -> String? {
             (try? profile.manifest.document.anyMapping())?[key]?.canonicalText
         }
         return (after.gitOps == nil ? ["provision", "ansible", "images"] : ["gitops", "images"]).contains {
@@ -60,20 +57,21 @@ struct UnappliedFiles {
         }
     }
 
-    /// Why a file may not have run, although a step has read or pushed it.
-    private func reasonNotToRun(_ path: String) -> String? {
+    /// A file may not have run, although a step has read or pushed it.
+    private func withSkippedPlay(_ path: String) -> Verdict.ChangeReport.UnappliedFile? {
         if plays.haveSkipped(editOf: path, from: text(path, of: before), to: text(path, of: after)) {
-            return MissedPlays.noHost.rawValue
+            return .init(path, because: "its play matches no host", miss: .host)
         }
         if let inventory = after.manifest.production.inventory, path.lies(in: [inventory]),
             !FileManager.default.fileExists(atPath: after.profileFiles.hostPath(of: inventory))
         {
-            return MissedPlays.noInventory.rawValue
+            return .init(
+                path, because: "it is gone, but `production.inventory` still names it", miss: .inventory)
         }
         return nil
     }
 
-    private func text(_ path: String, of profile: ManifestProfile) -> String {
+    private func text(_ path: String, of profile: Profile) -> String {
         HostFiles.text(profile.profileFiles.hostPath(of: path)) ?? ""
     }
 
@@ -92,7 +90,7 @@ struct UnappliedFiles {
     }
 
     /// The text of each top-level key; Ansible's own tags, such as `!vault`, would stop a strict reader.
-    private func variables(in path: String, of profile: ManifestProfile) -> [String: String] {
+    private func variables(in path: String, of profile: Profile) -> [String: String] {
         let entries = text(path, of: profile).matches(of: /(?m)^(\w+):(.*(?:\n[ \t-].*)*)/).map {
             (String($0.1), String($0.2))
         }
@@ -100,7 +98,7 @@ struct UnappliedFiles {
     }
 }
 
-extension ManifestProfile {
+extension Profile {
     /// Whether a chart or a kustomization names a path outside its folder, so that it may read any file.
     var leadsOutOfFolders: Bool {
         ((manifest.files.tree?.paths ?? []) + filesOfClones).contains { path in
@@ -112,7 +110,7 @@ extension ManifestProfile {
 
 extension GitOps {
     /// The files and folders that its Applications read, each relative to its repository; nil if they may read any.
-    func deployedPaths(of profile: ManifestProfile, in testbed: Testbed) async -> [String]? {
+    func deployedPaths(of profile: Profile, in testbed: Testbed) async -> [String]? {
         let script = #"""
             kubectl get applications.argoproj.io --all-namespaces --output=json | jq -r '.items[]
                 | select(.metadata.annotations["argocd.argoproj.io/skip-reconcile"] != "true") | .spec | (.sources // [.source])[]

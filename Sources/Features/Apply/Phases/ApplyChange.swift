@@ -1,5 +1,6 @@
 import Boundary
 import DrillEngine
+import DrillLab
 import Evidence
 import Judges
 import Ledger
@@ -62,6 +63,7 @@ struct ApplyChange: Phase {
             if isOrdinaryRun { record.change?.notApplied = unappliedFiles }
             return change.summary
         }
+        record.change?.workloads?.faults = try? change.faults(in: lab.system.sandbox)
         // The images may explain a failure, so they are recorded after one too.
         try await record.doubtOnError(cause, "it is not known which images the lab has got") { record in
             let replaced = try await change.replacedImages(in: lab.system.sandbox)

@@ -1,5 +1,7 @@
 import DrillEngine
+import DrillLab
 import Evidence
+import JobWatching
 import Judges
 import Machines
 import Surveys
@@ -131,7 +133,7 @@ struct LogIn: Phase {
 /// The caller must stop the ledger's clients first, because a job may stop a service that they write to.
 struct RunJobs: Phase {
     let cause = Verdict.Cause.backup
-    let jobs: any ScheduledJobs
+    let jobs: LabJobs
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let surveyAfterChange = record.survey?.readings.first?.after else { return }

@@ -1,5 +1,6 @@
 import Basics
 import DrillEngine
+import DrillLab
 import Evidence
 import Judges
 import Surveys

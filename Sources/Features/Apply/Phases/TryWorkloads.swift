@@ -1,4 +1,5 @@
 import DrillEngine
+import DrillLab
 import Evidence
 import Judges
 import Surveys
@@ -13,11 +14,11 @@ struct ReadWorkloads: Phase {
         try await record.doubtOnError(.answers, "the base's workloads could not be read") { record in
             let sandbox = lab.system.sandbox
             let reading = try await change.workloads(in: sandbox)
-            async let hazards = change.hazards(since: nil, on: reading.place, in: sandbox)
+            async let objects = change.objects(on: reading.place, in: sandbox)
             var workloads = WorkloadRecord(before: reading.workloads, oldContainers: reading.containers)
             workloads.trialsOfBase = try await change.trials(
                 of: reading.probes, on: reading.place, in: sandbox, isPatient: false)
-            workloads.hazards = try await hazards
+            workloads.objectsBefore = try await objects
             record.change?.workloads = workloads
         }
     }
@@ -39,8 +40,7 @@ struct TryWorkloads: Phase {
             workloads.after = reading.workloads
             // The variants of a bad night begin with a lab that has the change.
             if !isAfterRestart, record.draft.badNight == nil {
-                workloads.hazards = try await change.hazards(
-                    since: workloads.hazards, on: reading.place, in: sandbox)
+                workloads.objectsAfter = try await change.objects(on: reading.place, in: sandbox)
             }
             let settled = workloads.trials.map(\.name) + (isAfterRestart ? workloads.probesBrokenInBase : [])
             let open = reading.probes.filter { !settled.contains($0.name) }

@@ -1,4 +1,7 @@
 import Basics
+import DrillEngine
+import DrillLab
+import FaultsAndProbes
 import JobWatching
 
 extension DataCoverage {
@@ -11,5 +14,26 @@ extension DataCoverage {
         return DraftedDrill.key(
             "backup", steps,
             because: inOrder.map(\.value).distinct.joined(separator: " "))
+    }
+}
+
+extension BackupJobs {
+    /// Runs each scheduled job once, and also the backup commands of the drills.
+    init(
+        in scratch: ScratchSandbox, of profile: Profile, stores: [FoundData],
+        byHand: [ScheduledJob] = []
+    ) async throws {
+        let sandbox = scratch.system.sandbox
+        let lab = LabAccess(try profile.testbed(in: sandbox), of: profile)
+        let survey = try await scratch.survey()
+        for one in stores { _ = try? await lab.run(one.store.prepare, of: one.store) }
+        let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey, byHand: byHand)
+        try await self.init(running: found, in: lab, of: sandbox, survey: survey, stores: stores, ends: nil) {
+            number, job in
+            Reporter.shared.tell("running job \(number) of \(found.count): \(job.name)")
+            await lab.write(number, to: stores)
+        }
+        coverage.idleJobs = coverage.idleJobs.map(scratch.redact)
+        coverage.remarks = coverage.remarks.map(scratch.redact)
     }
 }

@@ -1,11 +1,11 @@
 package import DrillEngine
+import DrillLab
 import DrillManifest
 package import Evidence
 import Foundation
 import JobWatching
 import Ledger
 import Machines
-import ManifestLab
 import Surveys
 
 extension DataTable {
@@ -21,7 +21,7 @@ extension DataTable {
     static func seen(in environment: DrillEnvironment, verdicts: [Verdict], found: (DataCoverage) -> Void)
         async throws -> DataTable?
     {
-        let profile = environment.manifestProfile
+        let profile = environment.profile
         var coverage: DataCoverage?
         do {
             try await ScratchSandbox.with(environment.prepare()) { scratch in

@@ -1,13 +1,13 @@
 import Basics
 import Boundary
 import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import FaultsAndProbes
 import Foundation
 import JobWatching
 import Machines
-import ManifestLab
 import Provisioning
 import Runbooks
 import StrictYAML
@@ -41,7 +41,7 @@ struct LabContents: Sendable {
 
 /// The second `init`: adds probes and stores from the lab that is up, and a drill for each section that has none.
 struct DraftCompletion {
-    private var profile: ManifestProfile
+    private var profile: Profile
     private let project: Checkout
     private let lab: LabAccess
     private var edit: ProjectEdit
@@ -64,10 +64,10 @@ struct DraftCompletion {
             mapFile: project.recoveryMap)
     }
 
-    private static func profile(_ name: String, of project: Checkout) throws -> ManifestProfile {
+    private static func profile(_ name: String, of project: Checkout) throws -> Profile {
         let manifest = try ProfileManifest(
             folder: "\(project.path)/drills/\(name)", name: "drills/\(name)/\(ProfileManifest.fileName)")
-        return try ManifestProfile(name: name, manifest: manifest, collections: project.ansibleCollections)
+        return try Profile(name: name, manifest: manifest, collections: project.ansibleCollections)
     }
 
     /// Completes the draft, and saves after each drill, so that Ctrl-C loses nothing that is already drafted.

@@ -1,10 +1,11 @@
 import Boundary
 import DrillEngine
+import DrillLab
 import DrillManifest
 import FaultsAndProbes
 import JobWatching
 import Machines
-import ManifestLab
+import Provisioning
 import Runbooks
 import Surveys
 
@@ -32,7 +33,7 @@ struct RestoreTrial {
     private var record = 1000
 
     init(
-        _ scratch: ScratchSandbox, of profile: ManifestProfile, contents: LabContents, byHand: [ScheduledJob],
+        _ scratch: ScratchSandbox, of profile: Profile, contents: LabContents, byHand: [ScheduledJob],
         playsTime: Duration
     )
         async throws

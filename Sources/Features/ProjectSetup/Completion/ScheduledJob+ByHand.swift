@@ -1,13 +1,13 @@
 import Boundary
+import DrillLab
 import DrillManifest
 import JobWatching
-import ManifestLab
 import Provisioning
 import Runbooks
 
 extension ScheduledJob {
     /// The backups that a person runs: sections or playbooks named like a backup; a trial shows whether a restore needs one.
-    static func byHand(among sections: [Section], of profile: ManifestProfile) -> [ScheduledJob] {
+    static func byHand(among sections: [Section], of profile: Profile) -> [ScheduledJob] {
         let own = sections.filter { isNamedLikeABackup($0.title) }
         guard own.isEmpty, let tree = profile.manifest.files.tree, !profile.inventories.isEmpty else {
             return own.map(ScheduledJob.init)

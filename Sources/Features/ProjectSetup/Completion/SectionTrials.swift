@@ -1,8 +1,9 @@
 import DrillEngine
+import DrillLab
 import DrillManifest
 import JobWatching
 import Machines
-import ManifestLab
+import Provisioning
 import Runbooks
 import StrictYAML
 import Surveys
@@ -26,7 +27,7 @@ struct SectionTrials {
     private(set) var notes: [String] = []
     /// Which data the backup jobs saved in the first scratch lab.
     private(set) var coverage: DataCoverage?
-    private let profile: ManifestProfile
+    private let profile: Profile
     private let contents: LabContents
     private let playsTime: Duration
     /// By section title: the services that the section restores, and their data; sections that rebuild are left out.
@@ -35,7 +36,7 @@ struct SectionTrials {
     private static let byHand = "the fault must be written by hand (docs/guides/08-more-drills.md)"
     private static let again = "and run `drillctl init` again"
 
-    init(of profile: ManifestProfile, _ contents: LabContents, playsTime: Duration) {
+    init(of profile: Profile, _ contents: LabContents, playsTime: Duration) {
         self.profile = profile
         self.contents = contents
         self.playsTime = playsTime

@@ -1,4 +1,3 @@
-import DrillEngine
 import JobWatching
 import Machines
 import Runbooks

@@ -1,6 +1,6 @@
 import Basics
+import DrillLab
 import DrillManifest
-import ManifestLab
 import Provisioning
 import Runbooks
 

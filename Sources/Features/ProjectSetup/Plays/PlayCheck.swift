@@ -1,8 +1,8 @@
 import Boundary
+package import DrillLab
 import DrillManifest
 import Foundation
 package import Machines
-package import ManifestLab
 import Provisioning
 import StrictYAML
 
@@ -26,7 +26,7 @@ package struct PlayCheck {
     }
 
     /// Runs the check with the manifest's Ansible if that is in the cache, and otherwise with the host's Ansible.
-    package init(of profile: ManifestProfile, cache: Cache) async throws {
+    package init(of profile: Profile, cache: Cache) async throws {
         manifest = profile.manifest
         let ansible = try profile.ansible(from: cache)
         let collections = OwnCollection.all(of: manifest)
@@ -244,7 +244,7 @@ package struct PlayCheck {
     }
 
     /// Problems that show only in Ansible's output for an inventory: a production address, or a host without a machine.
-    private static func problems(of path: String, in yaml: String, _ profile: ManifestProfile) throws
+    private static func problems(of path: String, in yaml: String, _ profile: Profile) throws
         -> [String]
     {
         if let found = try profile.production().finding(in: yaml) {

@@ -8,7 +8,7 @@ extension ProfileMaterials {
     package static let bystanders = [
         "Features/Forward", "Features/GameDay", "Features/GatePlanning", "Features/Watch", "Judging/Gate",
         "Judging/Report",
-        "Programs/drill-gate", "Programs/drillctl",
+        "Mac", "Programs/drill-gate", "Programs/drillctl",
     ]
 
     /// Whether a path, relative to the project, belongs to a part.

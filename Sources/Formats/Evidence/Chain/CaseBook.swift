@@ -6,7 +6,7 @@ struct CaseBook: Sendable {
     /// The evidence folder.
     let root: URL
     /// The run's record, which no longer changes once the first case has begun.
-    let record: RunRecord
+    @Indirect private(set) var record: RunRecord
 
     /// Appends the entry for the beginning of a case.
     func begin(_ draft: Verdict, in folder: URL) throws -> AppendedEntry {

@@ -1,13 +1,15 @@
+package import Basics
+
 /// One case, as its trail records it.
 package struct TrailCase: Sendable {
     /// The statement of the case's end entry, or of its start entry if the case was cut off.
-    package let statement: Statement
+    @Indirect package private(set) var statement: Statement
     /// The verdict.
     ///
     /// It is unproven if the case was cut off or anything is wrong with its evidence, whatever its files say.
-    package let verdict: Verdict
+    @Indirect package private(set) var verdict: Verdict
     /// The record of its run; nil if anything is wrong with the case, or if it was cut off and the record is gone.
-    package let run: RunRecord?
+    @Indirect package private(set) var run: RunRecord?
     /// The key that signed the statement; nil if it is unsigned.
     package let signer: PublicKey?
     /// Whether one of the trusted keys signed the statement.

@@ -1,7 +1,8 @@
 /// What was measured during a case, in the words of tables and reports.
 extension Verdict {
-    /// The beginning of the note on a lab to which no client can write.
-    package static let missingStore = "The lab has no store, so no loss of writes was measured."
+    /// The note on a lab to which no client can write.
+    package static let missingStore =
+        "The lab has no store, so no loss of writes was measured. To find stores, run `drillctl up`, and then `drillctl init` again."
 
     /// Such as `0 of 83`; nil if no store was read back.
     package var lostWrites: String? {

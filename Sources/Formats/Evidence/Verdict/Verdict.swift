@@ -63,7 +63,7 @@ package struct Verdict: Codable, Sendable, Equatable {
     /// The reason, in one sentence that names the line of the runbook if one is to blame.
     package var reason: String
     /// The parts that the reason was made from; absent in a pass, and before 1.6.0.
-    package private(set) var explanation: Explanation?
+    @Indirect package private(set) var explanation: Explanation?
     /// The category of ``reason``, for programs; absent in a pass.
     package var cause: Cause?
     /// What a reader should know besides, one sentence each, such as what a loss means at prod's backup schedule.
@@ -78,7 +78,7 @@ package struct Verdict: Codable, Sendable, Equatable {
     /// or the map.
     package var mutation: String?
     /// The bad-night variant; absent in a plain case.
-    package var badNight: BadNight?
+    @Indirect package var badNight: BadNight?
     /// The fault that was injected; null until then.
     @ExplicitNull package var fault: Fault?
     /// The steps that were run, in order.
@@ -92,7 +92,7 @@ package struct Verdict: Codable, Sendable, Equatable {
     /// The recovery time that RECOVERY_MAP.md allows, in seconds; null if the map was not read.
     @ExplicitNull package var budgetSeconds: Double?
     /// The clients' writes.
-    package var ledger: Ledger
+    @Indirect package var ledger: Ledger
     /// For each store, the seconds from the injection to the first acknowledged write after the last failed one.
     ///
     /// A write failed if it was refused or got no answer. 0 when none failed; null when the store did not come back, or
@@ -109,13 +109,13 @@ package struct Verdict: Codable, Sendable, Equatable {
     /// The real backups that the section was given; absent if it was given none.
     package var backups: [Backup]?
     /// How the lab after the recovery compares with the lab before the fault; absent if it was not surveyed twice.
-    package var survey: Survey?
+    @Indirect package var survey: Survey?
     /// What an applied change has done; absent in other verdicts.
-    package var change: ChangeReport?
+    @Indirect package var change: ChangeReport?
     /// True if the lab has no store, so that no loss was measured; absent otherwise.
     package var hasNoStore: Bool?
     /// What the drill ran in.
-    package var sandbox: Sandbox
+    @Indirect package var sandbox: Sandbox
     /// When the case began.
     package var started: Timestamp
     /// When it ended; null while it runs, and forever if it was cut off.

@@ -73,14 +73,26 @@ extension Verdict {
 
         /// A changed file that could not take effect in the lab.
         package struct UnappliedFile: Codable, Sendable, Equatable {
+            /// What the lab has missed, if one such file is enough to make the whole change unproven.
+            package enum Miss: String, Codable, Sendable {
+                /// Production's inventory is gone, or a play matches no host.
+                case inventory, host
+                /// It is the source of an image of which the lab has only an archive.
+                case image
+            }
+
             package let path: String
             /// Why the file had no effect; nil if it is only for people or drills, so production does not get it either.
             package let reason: String?
+            package let miss: Miss?
 
-            package init(_ path: String, because reason: String?) {
+            package init(_ path: String, because reason: String?, miss: Miss? = nil) {
                 self.path = path
                 self.reason = reason
+                self.miss = miss
             }
+
+            package var hasSkippedPlay: Bool { miss == .inventory || miss == .host }
         }
 
         /// An image that the change has put in the place of another one.

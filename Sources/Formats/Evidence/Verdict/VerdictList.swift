@@ -9,7 +9,7 @@ package struct VerdictList: Sendable, Equatable {
         /// Its folder.
         package let folder: URL
         /// Its verdict; one that cannot be read is unproven and says why.
-        package let verdict: Verdict
+        @Indirect package private(set) var verdict: Verdict
     }
     /// Every case that was begun.
     package let cases: [Case]

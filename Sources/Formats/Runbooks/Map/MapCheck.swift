@@ -157,13 +157,14 @@ package struct MapCheck: Sendable {
     private func uncovered(
         in runbook: Runbook, of profile: String, excusedBy waivers: [RecoveryMap.Waiver]
     ) -> [RunbookProblem] {
-        let named = Set(
-            map.rows(profile: profile).flatMap {
-                [$0.section] + runbook.sections(titled: $0.section, drill: $0.drill).map(\.title)
-            }
-                + waivers.filter { $0.profile == profile }.flatMap {
-                    [$0.section] + runbook.sections(titled: $0.section, drill: $0.section).map(\.title)
-                })
+        func titles(_ title: String, drill: String) -> [String] {
+            [title] + runbook.sections(titled: title, drill: drill).map(\.title)
+        }
+        let drilled = map.rows(profile: profile).flatMap { titles($0.section, drill: $0.drill) }
+        let waived = waivers.filter { $0.profile == profile }.flatMap {
+            titles($0.section, drill: $0.section)
+        }
+        let named = Set(drilled).union(waived)
         var coveredUpTo = 0
         return runbook.sections.compactMap { section in
             guard section.line > coveredUpTo else { return nil }

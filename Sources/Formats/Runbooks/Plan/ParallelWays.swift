@@ -61,16 +61,22 @@ struct ParallelWays {
         let script = ShellScript(block.script)
         let comments = Set(script.comments.map { script.line(at: $0.lowerBound) })
         let part = block.parts()
-        let commands = script.statements.filter {
-            (comments.contains($0.lines.lowerBound - 1) || comments.contains($0.lines.upperBound))
-                && !rules.rule(forCommandAt: block.firstLine + $0.lines.lowerBound).decides
-                && !CommandEffect.all(in: part($0.lines).script, typedAt: []).isEmpty
-        }.map { statement in
-            let words = script.commands[statement.commands].flatMap { $0.assignments + $0.words }
-                .flatMap { $0.text.split { " =".contains($0) }.map(String.init) }
-            return (
-                line: block.firstLine + statement.lines.lowerBound, words: Set(words).subtracting(["latest"])
-            )
+        let commented = script.statements.filter { statement in
+            let lines = statement.lines
+            guard comments.contains(lines.lowerBound - 1) || comments.contains(lines.upperBound) else {
+                return false
+            }
+            return !rules.rule(forCommandAt: block.firstLine + lines.lowerBound).decides
+                && !CommandEffect.all(in: part(lines).script, typedAt: []).isEmpty
+        }
+        let commands = commented.map { statement -> (line: Int, words: Set<String>) in
+            let whole: [ShellScript.Word] = script.commands[statement.commands].flatMap {
+                $0.assignments + $0.words
+            }
+            let words: [String] = whole.flatMap {
+                $0.text.split(whereSeparator: " =".contains).map(String.init)
+            }
+            return (block.firstLine + statement.lines.lowerBound, Set(words).subtracting(["latest"]))
         }
         func chooses(_ words: Set<String>, unlike plain: Set<String>) -> Bool {
             words.isSuperset(of: plain)

@@ -1,5 +1,5 @@
 /// Makes sections of a runbook's headings, for one case or for all.
-struct SectionBuilder: Sendable {
+final class SectionBuilder: Sendable {
     let outline: Outline
     let rules: RuleBook
     let plan: StepPlan

@@ -1,9 +1,11 @@
+import Basics
+
 /// Decides for each block and paragraph of a runbook whether it is a step, and reports those that are not.
 struct StepPlan: Sendable {
     /// A step before a case is chosen and before logins are followed.
     struct Entry: Sendable {
-        var step: Step
-        var rule: StepRule
+        @Indirect var step: Step
+        @Indirect var rule: StepRule
         /// The prompts by their line in the runbook.
         var prompts: [Int: Prompt] = [:]
         /// The line of the block's fence, or of the paragraph.

@@ -1,4 +1,5 @@
 import Foundation
+import StrictYAML
 
 /// Reads Markdown files, and explains to their author why one cannot be read.
 enum FileText {
@@ -40,21 +41,14 @@ enum FileText {
 
     /// Decodes UTF-8; throws with the line of the first invalid byte.
     static func decode(_ bytes: [UInt8], name: String) throws(RunbookError) -> String {
-        if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
-            throw RunbookError(file: name, line: 1, "is UTF-16; save it as UTF-8")
+        let content = bytes.trimmingPrefix([0xEF, 0xBB, 0xBF])
+        let text: String
+        do { text = try TextFile(bytes: Data(content), name: name).textOfAnySize() } catch {
+            throw RunbookError(file: name, line: error.line, error.message)
         }
-        let text = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes[3...] : bytes[...]
-        let newline = UInt8(ascii: "\n")
-        for (index, line) in text.split(separator: newline, omittingEmptySubsequences: false).enumerated() {
-            if String(validating: line, as: UTF8.self) == nil {
-                throw RunbookError(file: name, line: index + 1, "is not UTF-8 here; save the file as UTF-8")
-            }
-            if line.contains(0) {
-                throw RunbookError(
-                    file: name, line: index + 1, "contains a NUL byte; a runbook must be plain text")
-            }
-        }
-        return String(decoding: text, as: UTF8.self)
+        guard let nul = content.firstIndex(of: 0) else { return text }
+        let line = 1 + content[..<nul].count { $0 == UInt8(ascii: "\n") }
+        throw RunbookError(file: name, line: line, "contains a NUL byte; a runbook must be plain text")
     }
 
     private static func unreadable(_ path: String, _ code: Int32) -> RunbookError {

@@ -1,6 +1,6 @@
 import Basics
+import Findings
 package import StrictYAML
-import Surveys
 
 /// What a plan may not do.
 package struct PlanRules: Sendable {
@@ -55,11 +55,10 @@ package struct PlanRules: Sendable {
     private func judged(_ finding: DNSFinding) -> DNSFinding {
         var judged = finding
         judged.result =
-            switch finding.kind {
-            case .fault: .refused
-            case .risk where !declarations(of: finding.entry).isEmpty: .declared
-            case .risk: .refused
-            default: .warning
+            switch Fate(of: finding, among: Declarations(patterns: mayDiffer)) {
+            case .harm, .unchecked: .refused
+            case .declared: .declared
+            case .inBase, .harmless: .warning
             }
         return judged
     }

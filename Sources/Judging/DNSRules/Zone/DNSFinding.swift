@@ -1,5 +1,7 @@
+package import Findings
+
 /// A finding about the zone as it is after a plan; it contains no sensitive value.
-package struct DNSFinding: Sendable, Hashable, Encodable, CustomStringConvertible {
+package struct DNSFinding: Finding, Sendable, Hashable, Encodable, CustomStringConvertible {
     enum Kind: String, Encodable {
         /// The plan breaks something.
         case fault
@@ -17,11 +19,19 @@ package struct DNSFinding: Sendable, Hashable, Encodable, CustomStringConvertibl
 
     let kind: Kind
     /// Such as `MX example.org`.
-    let subject: String
+    package let subject: String
     let reason: String
     var before: [String] = []
     var after: [String] = []
     package var result = Result.warning
+
+    package var isInBase: Bool { kind == .oldFault }
+    package var isHarmless: Bool { kind == .unknown }
+
+    /// No entry allows a fault.
+    package func entries(among declared: Declarations) -> [String] {
+        kind == .risk ? declared.matching(entry) : []
+    }
 
     /// The `--may-differ` entry for this finding.
     var entry: String { Self.entry(for: subject) }

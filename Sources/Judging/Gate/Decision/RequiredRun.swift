@@ -23,7 +23,7 @@ struct RequiredRun: Sendable {
         /// The results that a person must approve before the verdict counts, such as a loss that `--may-differ` allowed.
         var toApprove: [String] = []
         /// The newest verdict of `Apply` or `Plan` for this change, passed or not.
-        var applied: ProvenVerdict?
+        @Indirect var applied: ProvenVerdict?
         /// Whether the case is a bad-night variant of another case.
         var isVariant = false
 

@@ -31,7 +31,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultConfirmed = false
     /// How many of the damaged items `mayDiffer` excused from being restored, such as `1 of 6`; nil if none.
     var declared: String?
-    var change: Verdict.ChangeReport?
+    @Indirect var change: Verdict.ChangeReport?
     /// The number of jobs in each crontab, timer and CronJob of the lab; nil if the run took no survey of the lab.
     var scheduledJobs: [String: Int]?
     var provider: String?

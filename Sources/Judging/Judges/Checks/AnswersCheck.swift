@@ -1,31 +1,50 @@
 import Basics
 import Evidence
+import Findings
 import Questions
 import Surveys
 
 /// Checks the answers of the services: working requests must still work, and refused requests must still be refused.
 struct AnswersCheck: Check {
-    private static let maxListedAnswers = 4
+    fileprivate static let maxListedAnswers = 4
 
     private let judged: JudgedCase
     private let asked: AnswersRecord
     /// For each round of requests, the comparison of its answers with those from before the change or the fault.
-    private let comparisons: [AnswerComparison]
+    private var comparisons: [AnswerComparison]
 
-    static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
+    init?(_ judged: JudgedCase) {
         guard let asked = judged.record.answers ?? judged.record.logins, !asked.rounds.isEmpty else {
-            return CheckResult()
+            return nil
         }
-        var comparisons = asked.rounds.map { AnswerComparison(of: $0.answers, with: asked.base) }
+        self.judged = judged
+        self.asked = asked
+        comparisons = asked.rounds.map { AnswerComparison(of: $0.answers, with: asked.base) }
         if let logins = judged.record.logins, let round = logins.rounds.last {
             comparisons[comparisons.count - 1].add(AnswerComparison(of: round.answers, with: logins.base))
         }
-        let check = AnswersCheck(judged: judged, asked: asked, comparisons: comparisons)
-        check.fill(&verdict)
-        let usedEntriesOfMayDiffer = check.differences.flatMap { $0.entries(among: judged.declarations) }
-        return CheckResult(
-            name: "answers", objections: [check.failure, check.doubt].compactMap(\.self),
-            success: check.success, usedDeclarations: usedEntriesOfMayDiffer)
+    }
+
+    let name: String? = "answers"
+
+    var findings: [any CaseFinding] {
+        let unasked = judged.record.holds ? comparisons.flatMap(\.unasked).distinct : []
+        return concernsOfFirewalls + differences.map(finding) + unasked.map(UnaskedQuestions.init)
+    }
+
+    private func finding(of difference: AnswerDifference) -> DifferentAnswer {
+        let label = difference.answer.label
+        let failedRounds = comparisons.indices.filter { round in
+            comparisons[round].differences.contains { $0.isFailure && $0.answer.label == label }
+        }
+        // What lies behind a login is asked only once, so it is not known when it broke.
+        let behindLogin = asked.base.hasSeen(label) ? nil : judged.record.logins?.rounds.last
+        let round = behindLogin ?? failedRounds.first.map { asked.rounds[$0] }
+        return DifferentAnswer(
+            difference: difference, isOfLaterRound: behindLogin == nil && failedRounds.first != 0,
+            isFixedByRestart: failedRounds.last != comparisons.indices.last,
+            // A busy host can explain a missing answer, but not a wrong answer.
+            wait: difference.answer.outcome == .silent ? round?.wait : nil)
     }
 
     private var differences: [AnswerDifference] {
@@ -61,11 +80,7 @@ struct AnswersCheck: Check {
         return ownUnits.contains { error.label.hasSuffix(" log of \($0.replacing(".service", with: ""))") }
     }
 
-    private func isDeclared(_ difference: AnswerDifference) -> Bool {
-        !difference.entries(among: judged.declarations).isEmpty
-    }
-
-    private var success: String? {
+    var success: String? {
         guard judged.record.holds else { return nil }
         let behindLogins = judged.record.logins.map { "behind the logins: \($0.base.summary)" }
         let summary = [judged.record.answers?.base.summary, behindLogins].compactMap(\.self)
@@ -74,92 +89,14 @@ struct AnswersCheck: Check {
             ? "the base has nothing that could be asked" : "asked before and after: \(summary)"
     }
 
-    private var failure: Objection? {
-        let failures = differences.filter { $0.isFailure && !isDeclared($0) }
-        guard let first = failures.first else { return nil }
-        var facts = failures.prefix(Self.maxListedAnswers).map(\.sentence)
-        let unlistedCount = failures.count - Self.maxListedAnswers
-        if unlistedCount > 0 { facts.append("\(unlistedCount) more answers differ") }
-        let failedRounds = rounds(failing: first.answer)
-        // The last round of requests is sent after the reboot. So if a request failed only in earlier rounds, the
-        // reboot has fixed the problem.
-        if failedRounds.last != comparisons.indices.last {
-            let event = judged.record.rebooted == nil ? judged.record.restart : "a reboot"
-            facts.append("\(event) puts that right, so the change may lack a restart")
-        }
-        // A busy host can explain a missing answer, but not a wrong answer.
-        let areSilent = failures.allSatisfy { $0.answer.outcome == .silent }
-        let firstFailedRound = failedRounds[0]
-        let isBehindLogin = !asked.base.hasSeen(first.answer.label)
-        let wait = (isBehindLogin ? judged.record.logins?.rounds.last : nil) ?? asked.rounds[firstFailedRound]
-        let objection = Objection.failed(
-            .answers, Explanation(facts, next: advice(on: failures)), after: areSilent ? wait.wait : nil)
-        // What lies behind a login is asked only once, so it is not known when it broke.
-        if isBehindLogin, judged.record.logins != nil { return objection }
-        return objection.led(by: firstFailedRound > 0 ? "after the jobs and \(judged.record.restart), " : "")
-    }
-
-    private func rounds(failing answer: Answer) -> [Int] {
-        comparisons.indices.filter { round in
-            comparisons[round].differences.contains { difference in
-                difference.isFailure && difference.answer.label == answer.label
-            }
-        }
-    }
-
-    private var doubt: Objection? {
-        let unasked = comparisons.flatMap(\.unasked).map(\.words).distinct
-        guard !unasked.isEmpty, judged.record.holds else { return nil }
-        return .unproven(.answers, "what the base has answered could not be asked again: \(unasked.inWords)")
-    }
-
-    /// Many pages of one folder share an entry, if all that the base has answered there has failed.
-    private func entries(allowing failures: [AnswerDifference]) -> [String] {
-        let failed = failures.map(\.answer.label)
-        let others = Set(bases.flatMap(\.labels)).subtracting(failed)
-        return failed.map { label in
-            guard let site = label.prefixMatch(of: /\S+ page https?:\/\/[^\/]+/) else { return label }
-            let folders = label[site.range.upperBound...].ranges(of: "/").map { label[..<$0.upperBound] }
-            let shared = folders.first { folder in !others.contains { $0.hasPrefix(folder) } }
-            guard let shared, failed.count(where: { $0.hasPrefix(shared) }) > Self.maxListedAnswers else {
-                return label
-            }
-            return "\(shared)*"
-        }.distinct
-    }
-
-    private var bases: [BaseAnswers] {
-        [judged.record.answers, judged.record.logins].compactMap { $0?.base }
-    }
-
-    private func advice(on failures: [AnswerDifference]) -> String {
-        let entries = entries(allowing: failures)
-        if failures.contains(where: { $0.answer.kind == .login }) {
-            return
-                "Correct \(judged.record.subject). If the password is new on purpose, write it into `logins`."
-        }
-        guard judged.isChange else {
-            let list = entries.map { "\"\($0)\"" }.joined(separator: ", ")
-            return
-                "Add what is missing to the section. Only if you mean this, add `mayDiffer: [\(list)]` to the case."
-        }
-        return "Correct the change. Only if you mean this, add \(entries.asMayDifferOptions)"
-    }
-
-    private func fill(_ verdict: inout Verdict) {
-        for warning in warningsOnFirewalls + warnings { verdict.warn(warning) }
-        for difference in differences {
-            if let effect = effect(of: difference) { verdict.change?.insert(effect) }
-        }
-        if judged.record.holds { noteLimits(in: &verdict) }
-    }
+    private var bases: [BaseAnswers] { judged.record.baseAnswers }
 
     private var udpServices: [String: [String]] {
         asked.base.udpServices(besides: asked.rounds[asked.rounds.count - 1].answers)
     }
 
     /// No question would notice if a new rule shut the clients of a UDP port out.
-    private var warningsOnFirewalls: [String] {
+    private var concernsOfFirewalls: [Concern] {
         guard let survey = judged.record.survey else { return [] }
         return udpServices.sorted { $0.key < $1.key }.compactMap { machine, services in
             func rules(in survey: LabSurvey) -> [LabSurvey.Item] {
@@ -168,38 +105,12 @@ struct AnswersCheck: Check {
             guard survey.readings.contains(where: { rules(in: $0.after) != rules(in: survey.before) }) else {
                 return nil
             }
-            return
-                "The firewall of \(machine) has changed, and nobody asks the UDP ports of \(services.inWords). "
-                + "Check that their clients still get through, or add a probe."
+            return Concern(
+                aspect: .answers, subject: machine,
+                warning:
+                    "The firewall of \(machine) has changed, and nobody asks the UDP ports of \(services.inWords). "
+                    + "Check that their clients still get through, or add a probe.")
         }
-    }
-
-    /// Many answers that differ in the same way share one warning, so that they do not crowd out other warnings.
-    private var warnings: [String] {
-        let all = differences.filter { $0.weight == .warning && !isDeclared($0) }
-        // Ports matter most, and errors in logs least.
-        let doubtful =
-            all.filter { $0.answer.kind == .port } + all.filter { ![.port, .error].contains($0.answer.kind) }
-            + all.filter { $0.answer.kind == .error }
-        let byDetail = Dictionary(grouping: doubtful, by: \.detail)
-        return doubtful.compactMap { difference in
-            let alike = byDetail[difference.detail, default: []]
-            guard alike.count > Self.maxListedAnswers else { return "\(difference.sentence)." }
-            guard difference.answer.label == alike[0].answer.label else { return nil }
-            return "\(difference.sentence). The same is true of \(alike.count - 1) more."
-        }
-    }
-
-    private func effect(of difference: AnswerDifference) -> Verdict.ChangeReport.Effect? {
-        let answer = difference.answer
-        if difference.isFailure {
-            let isAllowedByUser = isDeclared(difference)
-            return .init(isAllowedByUser ? .declared : .lost, answer.label, difference.detail)
-        }
-        // Leave two things out of the report on the change. The survey already reports ports that open or close.
-        // And an error in a service's log is only a symptom, not something that the change has altered.
-        if [.port, .error].contains(answer.kind) { return nil }
-        return .init(.changed, answer.label, difference.detail)
     }
 
     private var tooLargeTables: [String] {
@@ -209,7 +120,8 @@ struct AnswersCheck: Check {
         return TableValues.tooLarge(in: before)
     }
 
-    private func noteLimits(in verdict: inout Verdict) {
+    func report(in verdict: inout Verdict) {
+        guard judged.record.holds else { return }
         // The built-in cluster's own programs say nothing about production.
         let ownUnits = judged.record.survey?.origins?.ofTheBase ?? []
         let byPort = asked.base.knownOnlyByPort.filter { name in
@@ -238,28 +150,99 @@ struct AnswersCheck: Check {
     }
 }
 
-extension Verdict.ChangeReport {
-    mutating func insert(_ effect: Effect) {
-        effects = (effects + [effect]).orderedByKind
+extension CaseRecord {
+    fileprivate var baseAnswers: [BaseAnswers] { [answers, logins].compactMap { $0?.base } }
+}
+
+private struct UnaskedQuestions: CaseFinding {
+    let questions: Answers.Unasked
+
+    let aspect = Verdict.Cause.answers
+    let isCertain = false
+    var subject: String { questions.words }
+    var words: Explanation { Explanation([subject]) }
+
+    static func wording(of all: [Self], in judged: JudgedCase) -> Wording {
+        Wording(
+            explanation: "what the base has answered could not be asked again: \(all.map(\.subject).inWords)")
     }
 }
 
-extension [Verdict.ChangeReport.Effect] {
-    /// Effects of the same kind keep their order.
-    var orderedByKind: Self {
-        Element.Kind.allCases.flatMap { kind in
-            filter { effect in effect.kind == kind }
+private struct DifferentAnswer: CaseFinding {
+    let difference: AnswerDifference
+    /// Whether it has first failed after the jobs and the reboot.
+    let isOfLaterRound: Bool
+    /// The last round follows the reboot.
+    ///
+    /// So if a request has failed only in earlier rounds, the reboot has fixed it.
+    let isFixedByRestart: Bool
+    let wait: Objection.Wait?
+
+    let aspect = Verdict.Cause.answers
+    var subject: String { difference.answer.label }
+    var isHarmless: Bool { !difference.isFailure }
+    func entries(among declared: Declarations) -> [String] { difference.entries(among: declared) }
+
+    private var kind: Answer.Kind { difference.answer.kind }
+    var words: Explanation { Explanation([difference.sentence]) }
+    var detail: String? { difference.detail }
+
+    /// The survey already lists ports that open or close, and an error in a log is only a symptom.
+    var listedAs: Verdict.ChangeReport.Effect.Kind? {
+        difference.isFailure ? .lost : [.port, .error].contains(kind) ? nil : .changed
+    }
+
+    /// Many answers that differ in the same way share one warning, so that they do not crowd out other warnings.
+    static func warnings(about answers: [Self]) -> [String] {
+        let all = answers.filter { $0.difference.weight == .warning }
+        // Ports matter most, and errors in logs least.
+        let doubtful =
+            all.filter { $0.kind == .port } + all.filter { ![.port, .error].contains($0.kind) }
+            + all.filter { $0.kind == .error }
+        let byDetail = Dictionary(grouping: doubtful, by: \.detail)
+        return doubtful.compactMap { answer in
+            let alike = byDetail[answer.detail, default: []]
+            guard alike.count > AnswersCheck.maxListedAnswers else { return "\(answer.difference.sentence)." }
+            guard answer.subject == alike[0].subject else { return nil }
+            return "\(answer.difference.sentence). The same is true of \(alike.count - 1) more."
         }
     }
-}
 
-extension [String] {
-    /// These entries as `--may-differ` options, quoted for a shell.
-    var asMayDifferOptions: String {
-        let options = map { entry in
-            let escaped = entry.replacing("'", with: #"'\''"#)
-            return "--may-differ '\(escaped)'"
+    static func wording(of failures: [Self], in judged: JudgedCase) -> Wording {
+        let record = judged.record
+        var wording = Wording(of: Array(failures.prefix(AnswersCheck.maxListedAnswers)))
+        let unlistedCount = failures.count - AnswersCheck.maxListedAnswers
+        if unlistedCount > 0 { wording.explanation.facts.append("\(unlistedCount) more answers differ") }
+        if failures[0].isFixedByRestart {
+            let event = record.rebooted == nil ? record.restart : "a reboot"
+            wording.explanation.facts.append("\(event) puts that right, so the change may lack a restart")
         }
-        return options.joined(separator: " ")
+        if failures[0].isOfLaterRound { wording.explanation.lead = "after the jobs and \(record.restart), " }
+
+        if failures.contains(where: { $0.kind == .login }) {
+            wording.explanation.next =
+                "Correct \(record.subject). If the password is new on purpose, write it into `logins`."
+        } else {
+            wording.suggestion = Suggestion(
+                remedy: judged.isChange ? "Correct the change." : "Add what is missing to the section.",
+                condition: "Only if you mean this,",
+                entries: entries(allowing: failures.map(\.subject), in: record))
+        }
+        return wording
+    }
+
+    /// Many pages of one folder share an entry, if all that the base has answered there has failed.
+    private static func entries(allowing failed: [String], in record: CaseRecord) -> [String] {
+        let others = Set(record.baseAnswers.flatMap(\.labels)).subtracting(failed)
+        return failed.map { label in
+            guard let site = label.prefixMatch(of: /\S+ page https?:\/\/[^\/]+/) else { return label }
+            let folders = label[site.range.upperBound...].ranges(of: "/").map { label[..<$0.upperBound] }
+            let shared = folders.first { folder in !others.contains { $0.hasPrefix(folder) } }
+            guard let shared, failed.count(where: { $0.hasPrefix(shared) }) > AnswersCheck.maxListedAnswers
+            else {
+                return label
+            }
+            return "\(shared)*"
+        }.distinct
     }
 }

@@ -1,83 +1,99 @@
+import Basics
 import Evidence
+import Findings
 
-/// Checks that a drill ran all of its phases, and that the section recovered the lab in time.
-enum CourseCheck {
-    static func objections(to record: CaseRecord) -> [Objection] {
-        [
-            objectionToLateRecovery(in: record),
-            omittedPhase(in: record).map { .unproven(.check, "the drill ended without \($0)") },
-            objectionToIdleSection(in: record),
-        ].compactMap(\.self)
+/// Checks that a case ran all of its phases, and that the section of a drill recovered the lab in time.
+struct CourseCheck: Check {
+    private struct LateRecovery: CaseFinding {
+        let seconds: Double
+        let budget: Double
+        /// Emulated machines are slower than production.
+        let isCertain: Bool
+        let wait: Objection.Wait?
+
+        let subject = "the recovery"
+        let aspect = Verdict.Cause.budget
+
+        var words: Explanation {
+            let times = "recovery took \(seconds.asTime), the budget is \(budget.asTime)"
+            guard !isCertain else { return Explanation([times]) }
+            return Explanation(
+                [times, "on emulated machines, which are slower than prod's, that proves nothing"],
+                next: "use a host with KVM, or containers if the case needs no VMs")
+        }
+
+        static func wording(of late: [Self], in judged: JudgedCase) -> Wording {
+            Wording(explanation: late[0].words, mayQuoteLab: false)
+        }
     }
 
-    static func success(of verdict: Verdict, in record: CaseRecord) -> String {
-        let who =
-            if record.section.isByHand {
-                "a person brought the lab back"
-            } else if record.section.healsItself {
-                "the lab is healthy again, but it also recovers by itself"
-            } else {
-                "the section brought the lab back"
+    private enum Omission: CaseFinding {
+        /// What the drill has not done, such as `confirming its fault`.
+        case phase(String)
+        /// No step of the section has succeeded, so the lab has recovered without the runbook's help.
+        case section(hasRun: Bool)
+        case everyCheck
+
+        var subject: String { "the case" }
+        var aspect: Verdict.Cause { if case .section = self { .section } else { .check } }
+        var isCertain: Bool { false }
+
+        var words: Explanation {
+            switch self {
+            case .phase(let name): "the drill ended without \(name)"
+            case .everyCheck: "nothing was checked"
+            case .section(let hasRun):
+                Explanation(
+                    [
+                        "no step of the section \(hasRun ? "succeeded" : "ran"), so the lab came back by itself"
+                    ],
+                    next: "`drillctl runbook check` shows what is run")
             }
-        guard verdict.hasNoStore != true else { return who }
-        let hasAllowedLoss = verdict.ledger.conceded != 0
-        if hasAllowedLoss { return "\(who); \(allowedLoss(in: verdict.ledger))" }
-        let stores = verdict.outageSeconds.keys.sorted().joined(separator: ", ")
-        return "\(who), and nothing was lost" + (stores.isEmpty ? "" : " from \(stores)")
-    }
-
-    /// Returns a text such as `18 writes are lost, no more than the backups allow: rows the last 4.0 s of 45.0 s`.
-    private static func allowedLoss(in ledger: Verdict.Ledger) -> String {
-        let lostSecondsByStore = ledger.recoveryPointSeconds.sorted { $0.key < $1.key }
-        let losses = lostSecondsByStore.map { store, lostSeconds in
-            let loss = "\(store) the last \(lostSeconds.asTime)"
-            guard let allowedSeconds = ledger.concededSeconds[store] else { return loss }
-            return "\(loss) of \(allowedSeconds.asTime)"
         }
-        let isLimitSetByCase = ledger.concededUntil != nil
-        let limit = isLimitSetByCase ? "the case allows" : "the backups allow"
-        let lostCount = ledger.conceded
-        let writesAre = lostCount == 1 ? "write is" : "writes are"
-        return "\(lostCount) \(writesAre) lost, no more than \(limit): " + losses.joined(separator: ", ")
+
+        static func wording(of omissions: [Self], in judged: JudgedCase) -> Wording {
+            Wording(explanation: omissions[0].words, mayQuoteLab: false)
+        }
     }
 
-    /// Emulated machines are slower than production, so on them a late recovery only makes the case unproven.
-    private static func objectionToLateRecovery(in record: CaseRecord) -> Objection? {
-        guard let recovery = record.draft.recoverySeconds, let budget = record.draft.budgetSeconds,
-            recovery > budget
+    private let judged: JudgedCase
+    private var record: CaseRecord { judged.record }
+
+    init?(_ judged: JudgedCase) { self.judged = judged }
+
+    var findings: [any CaseFinding] {
+        guard record.isDrill else { return hasCheckedNothing ? [Omission.everyCheck] : [] }
+        let all: [(any CaseFinding)?] = [lateRecovery, omittedPhase.map(Omission.phase), idleSection]
+        return all.compactMap(\.self)
+    }
+
+    private var hasCheckedNothing: Bool {
+        let hasReadStores =
+            record.draft.hasNoStore != true && record.ledger.readings.first?.occasion == .recovered
+        return (record.draft.checks ?? []).isEmpty && !hasReadStores && record.change?.failure == nil
+    }
+
+    private var lateRecovery: LateRecovery? {
+        guard let seconds = record.draft.recoverySeconds, let budget = record.draft.budgetSeconds,
+            seconds > budget
         else { return nil }
-        let words: Explanation = "recovery took \(recovery.asTime), the budget is \(budget.asTime)"
-        guard !record.host.isEmulating else {
-            return .unproven(
-                .budget,
-                words + "on emulated machines, which are slower than prod's, that proves nothing",
-                next: "use a host with KVM, or containers if the case needs no VMs"
-            )
-        }
-        let wait = Objection.Wait(
-            from: record.injected ?? 0, to: record.healthy ?? 0, lacking: recovery - budget)
-        return .failed(.budget, words, after: wait)
+        return LateRecovery(
+            seconds: seconds, budget: budget, isCertain: !record.host.isEmulating,
+            wait: .init(from: record.injected ?? 0, to: record.healthy ?? 0, lacking: seconds - budget))
     }
 
-    private static func omittedPhase(in record: CaseRecord) -> String? {
+    private var omittedPhase: String? {
         if record.confirmed == nil { return "confirming its fault" }
         if !record.section.isFollowed { return "following its section" }
         if record.healthy == nil { return "waiting until the lab was healthy" }
         if record.ledger.readings.isEmpty { return "checking its ledger" }
-        let lacksSurvey = record.survey?.readings.isEmpty == true
-        return lacksSurvey ? "a second survey" : nil
+        return record.survey?.readings.isEmpty == true ? "a second survey" : nil
     }
 
-    /// If no step of the section succeeded, the lab has recovered without the runbook's help.
-    private static func objectionToIdleSection(in record: CaseRecord) -> Objection? {
+    private var idleSection: Omission? {
         let section = record.section
         // A control may alter the section on purpose, for example by emptying it.
-        let isAlteredOnPurpose = record.draft.mutation != nil
-        let needsNoStep = section.isByHand || section.healsItself || isAlteredOnPurpose
-        if section.hasSucceededStep || needsNoStep { return nil }
-        return .unproven(
-            .section,
-            "no step of the section \(record.draft.steps.isEmpty ? "ran" : "succeeded"), so the lab came back by itself",
-            next: "`drillctl runbook check` shows what is run")
+        let needsNoStep = section.isByHand || section.healsItself || record.draft.mutation != nil
+        return section.hasSucceededStep || needsNoStep ? nil : .section(hasRun: !record.draft.steps.isEmpty)
     }
 }

@@ -1,31 +1,48 @@
+import Basics
 import Evidence
+import Findings
 
 /// Checks that no service keeps crashing after a recovery.
-///
-/// The section is not blamed for crashes that began earlier.
-enum CrashCheck {
-    static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
-        let crashes = record.crashes
-        let newCrashes = crashes.dying
-        if !newCrashes.isEmpty { return [objection(toNewCrashes: newCrashes)] }
-        if let service = crashes.stillDying.first {
-            let words = "\(service) was already crashing before the fault"
-            return [.unproven(.health, "the lab was not healthy at the start: \(words)")]
-        }
-        // These notes quote the output of crashed services, which may contain production's data.
-        if !record.withholdsOutput {
-            let crashedAndNotRestarted = crashes.down
-            for service in crashedAndNotRestarted {
-                verdict.note("The \(service) has not been started again yet.")
+struct CrashCheck: Check {
+    private struct Crash: CaseFinding {
+        /// The service and its last crash.
+        let subject: String
+        /// False if it crashed before the fault too, since the lab was then not healthy at the start.
+        let isCertain: Bool
+
+        let aspect = Verdict.Cause.health
+        let isFinal = true
+        var words: Explanation { Explanation([subject]) }
+
+        static func wording(of crashes: [Self], in judged: JudgedCase) -> Wording {
+            guard crashes[0].isCertain else {
+                return Wording(
+                    explanation:
+                        "the lab was not healthy at the start: \(crashes[0].subject) was already crashing before the fault"
+                )
             }
+            let names = crashes.map(\.subject).joined(separator: ", ")
+            return Wording(
+                explanation: "the lab did not stay healthy: these keep crashing: \(names)",
+                withoutOutput: "the lab did not stay healthy")
         }
-        return []
     }
 
-    private static func objection(toNewCrashes services: [String]) -> Objection {
-        let complaint = "the lab did not stay healthy"
-        let names = services.joined(separator: ", ")
-        return .failed(
-            .health, "\(complaint): these keep crashing: \(names)", withoutOutput: Explanation([complaint]))
+    private let record: CaseRecord
+
+    init?(_ judged: JudgedCase) {
+        guard judged.record.isDrill else { return nil }
+        record = judged.record
+    }
+
+    var findings: [any CaseFinding] {
+        record.crashes.dying.map { Crash(subject: $0, isCertain: true) }
+            + record.crashes.stillDying.map { Crash(subject: $0, isCertain: false) }
+    }
+
+    func report(in verdict: inout Verdict) {
+        // These notes quote the output of crashed services, which may contain production's data.
+        guard findings.isEmpty, !record.withholdsOutput else { return }
+        for service in record.crashes.down { verdict.note("The \(service) has not been started again yet.") }
     }
 }

@@ -1,98 +1,50 @@
 import Basics
 import Evidence
+import Findings
 import Surveys
 
-/// Decides whether the scheduled jobs still work, still save the same data, and still run often enough.
-enum JobsCheck: Check {
-    static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
-        let comparisonAfterChange = judged.summary?.backups
-        guard let comparison = comparisonAfterChange ?? compareJobs(afterRecovery: judged) else {
-            return CheckResult()
+/// Checks that the scheduled jobs still work, still save the same data, and still run often enough.
+struct JobsCheck: Check {
+    private let judged: JudgedCase
+    private let jobs: JobComparison
+
+    init?(_ judged: JudgedCase) {
+        guard let jobs = judged.summary?.backups ?? Self.compareJobs(afterRecovery: judged) else {
+            return nil
         }
-        let allowed = mayDifferEntriesForJobs(in: judged)
-        var objections = losses(in: judged, by: comparison, filling: &verdict)
-        objections += objectionsToProblems(in: comparison, except: allowed, isChange: judged.isChange)
-        // For a change, ChangeSummary reports these warnings.
-        if !judged.isChange {
-            let warnings = comparison.warningsOnTimes + comparison.warningsOnCleanUpJobs
-            for warning in warnings { verdict.warn(warning) }
+        self.judged = judged
+        self.jobs = jobs
+    }
+
+    var name: String? { judged.isChange ? "backups" : "scheduled jobs after the recovery" }
+    var success: String? { jobs.success }
+
+    var findings: [any CaseFinding] {
+        let gaps = (jobs.gaps + jobs.unreadSchedules).map { found in
+            var gap = found
+            gap.isOfDrill = !judged.isChange
+            return gap
         }
-        let problems = comparison.gaps + comparison.unreadSchedules
-        let usedEntriesOfMayDiffer: [String] = problems.flatMap { $0.entries(among: allowed) }
-        return CheckResult(
-            name: judged.isChange ? "backups" : "scheduled jobs after the recovery",
-            objections: objections, success: comparison.success,
-            usedDeclarations: usedEntriesOfMayDiffer)
+        return losses + gaps
+            + (judged.isChange ? jobs.concerns : jobs.concernsOfTimes + jobs.concernsOfCleanUpJobs)
     }
 
-    private static func objectionsToProblems(
-        in backups: BackupCheck, except allowed: Declarations, isChange: Bool
-    ) -> [Objection] {
-        let gaps = backups.gaps.filter { $0.entries(among: allowed).isEmpty }
-        let unreadSchedules = backups.unreadSchedules.filter { $0.entries(among: allowed).isEmpty }
-        let doubts = unreadSchedules.map(objection(toUnreadSchedule:))
-        guard let failure = objection(toGaps: gaps, isChange: isChange) else { return doubts }
-        return [failure] + doubts
-    }
-
-    /// Returns the entries of `mayDiffer` that can allow a problem with a job.
-    ///
-    /// In a drill, an entry must name a job or a backup, because a broad entry such as `db: *` is meant for data.
-    private static func mayDifferEntriesForJobs(in judged: JudgedCase) -> Declarations {
-        let entries = judged.record.rules?.mayDiffer ?? []
-        if judged.isChange { return Declarations(patterns: entries) }
-        // This matches `backup of shop`, `office: job remind` and `office: schedule of job remind`.
-        let jobOrBackup = /^backup of |: (schedule of )?job\b/
-        return Declarations(patterns: entries.filter { $0.contains(jobOrBackup) })
-    }
-
-    private static func objection(toGaps gaps: [BackupCheck.Gap], isChange: Bool) -> Objection? {
-        guard let headline = gaps.first?.kind.rawValue else { return nil }
-        let facts = [headline] + gaps.map { "\($0.what): \($0.words)" }
-        let next = isChange ? nil : "Have the section give its changes to this job too."
-        return .failed(.backup, Explanation(facts, next: next), withoutOutput: Explanation([headline]))
-    }
-
-    private static func objection(toUnreadSchedule gap: BackupCheck.Gap) -> Objection {
-        .unproven(
-            .backup, "it is not known whether a backup still runs in time; \(gap.what): \(gap.words)",
-            next: "If you have checked its times yourself, declare `\(gap.entry)`.")
-    }
-
-    /// An unchanged job only causes a warning, because it may delete such data every night on purpose.
-    private static func losses(in judged: JudgedCase, by backups: BackupCheck, filling verdict: inout Verdict)
-        -> [Objection]
-    {
-        let losses = unreportedLosses(in: judged, ofItems: backups.kept.data.ids)
-        var objections: [Objection] = []
-        for job in backups.after.jobs {
-            let facts = losses.filter { $0.job == job.id }.prefix(3).map(\.words)
-            guard !facts.isEmpty else { continue }
-            let name = job.title ?? job.name
-            let isNewOrEdited = backups.isNew(job) || job.readsChangedFile
-            if isNewOrEdited {
-                let explanation = Explanation(
-                    ["after the job \(name), data is lost"] + facts, next: "Correct this job.")
-                objections.append(.failed(.backup, explanation, withoutOutput: "a job destroys data"))
-            } else {
-                let list = facts.joined(separator: "; ")
-                verdict.warn("After the job \(name), data is gone, as it may be each night: \(list).")
-            }
-        }
-        return objections
-    }
-
-    /// Returns the losses that the scheduled jobs have caused, unless a survey already reports them.
-    private static func unreportedLosses(in judged: JudgedCase, ofItems ids: Set<String>) -> [JobDamage] {
-        guard let survey = judged.record.survey else { return [] }
+    private var losses: [LossByJob] {
         // A change is normally surveyed again after the jobs have run, and that survey reports these losses.
-        let hasSurveyAfterJobs = judged.isChange && survey.readings.count >= 2
-        guard !hasSurveyAfterJobs else { return [] }
-        return (survey.jobDamage ?? []).filter { $0.isLoss && ids.contains($0.item) }
+        guard let survey = judged.record.survey, !judged.isChange || survey.readings.count < 2 else {
+            return []
+        }
+        let all = (survey.jobDamage ?? []).filter { $0.isLoss && jobs.kept.data.ids.contains($0.item) }
+        return jobs.after.jobs.compactMap { job in
+            let damage = all.filter { $0.job == job.id }
+            guard !damage.isEmpty else { return nil }
+            return LossByJob(
+                subject: job.fullName, damage: damage, isInBase: !jobs.isNew(job) && !job.readsChangedFile)
+        }
     }
 
     /// Returns nil if the jobs have not run.
-    private static func compareJobs(afterRecovery judged: JudgedCase) -> BackupCheck? {
+    private static func compareJobs(afterRecovery judged: JudgedCase) -> JobComparison? {
         // If the surveys differ, the lab is not fully restored, and the jobs may have less data to save.
         guard !judged.hasDifferences, let survey = judged.record.survey else { return nil }
         guard let savedBefore = survey.savedBefore, let savedAfter = survey.savedAfter else { return nil }
@@ -103,7 +55,7 @@ enum JobsCheck: Check {
         let oldData = KeptData(from: survey.before, to: lastSurvey, origins: origins, churn: changesByItself)
         let currentData = DataItems(in: lastSurvey, origins: origins)
         let databaseReplicas = survey.before.copies
-        return BackupCheck(
+        return JobComparison(
             before: savedBefore, after: savedAfter, kept: oldData, data: currentData,
             copies: databaseReplicas)
     }
@@ -116,22 +68,68 @@ enum JobsCheck: Check {
     }
 }
 
-extension JudgedCase {
-    /// The names of the jobs that probably caused the differences in the last survey of a change.
-    ///
-    /// A job is blamed if one of these differences was first seen just after that job had run.
-    var destructiveJobs: [String] {
-        let differences = surveys.dropFirst().flatMap(\.comparison.differences)
-        let itemIDs = Set(differences.map(\.item.id))
-        let descriptions = Set(differences.map(\.words))
-        // Blame a job only for damage that the last survey still shows. Normally the descriptions must be equal,
-        // because a row may also change by itself while a job runs. But if the job has deleted data from an item, any
-        // remaining difference in that item is blamed on the job.
-        let lastingDamage = (record.survey?.jobDamage ?? []).filter { damage in
-            descriptions.contains(damage.words) || (damage.isLoss && itemIDs.contains(damage.item))
+/// Data that was gone after a job had run.
+private struct LossByJob: CaseFinding {
+    let subject: String
+    let damage: [JobDamage]
+    /// An unchanged job may delete such data every night on purpose.
+    let isInBase: Bool
+
+    let aspect = Verdict.Cause.backup
+    private var facts: [String] { damage.prefix(3).map(\.words) }
+    var words: Explanation {
+        Explanation(["after the job \(subject), data is lost"] + facts, next: "Correct this job.")
+    }
+
+    var warning: String? {
+        "After the job \(subject), data is gone, as it may be each night: \(facts.joined(separator: "; "))."
+    }
+
+    static func wording(of losses: [Self], in judged: JudgedCase) -> Wording {
+        Wording(explanation: losses[0].words, withoutOutput: "a job destroys data")
+    }
+}
+
+/// A backup or a job that works worse than before.
+struct JobGap: CaseFinding {
+    /// The sort of problem, with the most serious first.
+    enum Kind: String {
+        case endedBackup = "a backup no longer works"
+        case rareBackup = "a backup runs too seldom"
+        case brokenJob = "a job no longer works"
+        case unreadSchedule = "it is not known whether a backup still runs in time"
+    }
+
+    var kind = Kind.endedBackup
+    /// The label of the data or of the job.
+    let subject: String
+    let problem: String
+    var isOfDrill = false
+
+    let aspect = Verdict.Cause.backup
+    var isCertain: Bool { kind != .unreadSchedule }
+
+    /// The entry that allows it, such as `backup of shop`; `shop` alone would only allow the data there to differ.
+    var entry: String { kind == .endedBackup ? "backup of \(subject)" : subject }
+
+    /// In a drill, an entry must name a job or a backup, because a broad entry such as `db: *` is meant for data.
+    func entries(among declared: Declarations) -> [String] {
+        declared.matching(entry).filter { !isOfDrill || $0.contains(/^backup of |: (schedule of )?job\b/) }
+    }
+
+    var words: Explanation { "\(subject): \(problem)" }
+    var detail: String? { isCertain ? problem : nil }
+    var listedAs: Verdict.ChangeReport.Effect.Kind? { .lost }
+
+    static func wording(of gaps: [Self], in judged: JudgedCase) -> Wording {
+        let headline = gaps[0].kind.rawValue
+        guard gaps[0].isCertain else {
+            let next = "If you have checked its times yourself, declare `\(gaps[0].entry)`."
+            return Wording(explanation: Explanation(["\(headline); \(gaps[0].words.sentence)"], next: next))
         }
-        let blamedIDs = lastingDamage.flatMap { damage in [damage.job] + (damage.otherJobs ?? []) }
-        let jobs = record.change?.savedAfter?.jobs ?? []
-        return jobs.filter { blamedIDs.contains($0.id) }.map { $0.title ?? $0.name }
+        let next = judged.isChange ? nil : "Have the section give its changes to this job too."
+        return Wording(
+            explanation: Explanation([headline], next: next) + Wording(of: gaps).explanation,
+            withoutOutput: Explanation([headline]))
     }
 }

@@ -1,18 +1,37 @@
+import Basics
 import Evidence
+import Findings
 
-/// Decides whether the operator can still log in to each machine, and use sudo there.
-enum LoginCheck: Check {
-    static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
-        guard let change = judged.record.change else { return CheckResult() }
-        for (machine, error) in change.refusedBefore.sorted(by: <) {
-            verdict.warn("A new SSH login with sudo on \(machine) already fails without the change: \(error)")
+/// Checks that the operator can still log in to each machine, and use sudo there.
+struct LoginCheck: Check {
+    private struct RefusedLogin: CaseFinding {
+        let subject: String
+        let errorBefore: String?
+        let errorAfter: String?
+
+        let aspect = Verdict.Cause.login
+        var isInBase: Bool { errorBefore != nil }
+        var words: Explanation {
+            "a new SSH login with sudo no longer works on \(subject): \(errorAfter ?? "")"
         }
-        guard let refusedAfter = change.refusedAfter else { return CheckResult() }
-        let newlyRefused = refusedAfter.filter { machine, _ in change.refusedBefore[machine] == nil }
-        let objections = newlyRefused.sorted(by: <).map { machine, error in
-            Objection.failed(.login, "a new SSH login with sudo no longer works on \(machine): \(error)")
+        var warning: String? {
+            errorBefore.map {
+                "A new SSH login with sudo on \(subject) already fails without the change: \($0)"
+            }
         }
-        return CheckResult(
-            name: "login", objections: objections, success: "a new SSH login with sudo works as before")
+    }
+
+    let name: String? = "login"
+    let findings: [any CaseFinding]
+    let success: String?
+
+    init?(_ judged: JudgedCase) {
+        guard let change = judged.record.change else { return nil }
+        let before = change.refusedBefore
+        let after = change.refusedAfter ?? [:]
+        findings = Set(before.keys).union(after.keys).sorted().map { machine in
+            RefusedLogin(subject: machine, errorBefore: before[machine], errorAfter: after[machine])
+        }
+        success = change.refusedAfter == nil ? nil : "a new SSH login with sudo works as before"
     }
 }

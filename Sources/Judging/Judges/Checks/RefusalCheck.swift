@@ -1,66 +1,76 @@
 import Basics
 import Evidence
+import Findings
 import Questions
 import Surveys
 
-/// Fails a change if a database server refuses a statement for a missing right, and never did so in the base.
+/// Finds the statements that a database server refuses for a missing right after a change.
 ///
 /// An app may hide such an error behind status 200, and a migration may carry on after it.
-enum RefusalCheck: Check {
-    private struct Refusal {
+struct RefusalCheck: Check {
+    private struct Refusal: CaseFinding {
         let place: String
         let message: String
         /// The beginning of the statement, without its values.
         let statement: String
+        var isInBase = false
 
-        /// The entry of `--may-differ` that allows it.
-        var label: String { "\(place): refusal \(message)" }
-        var detail: String { statement.isEmpty ? "of a statement" : "of `\(statement)`" }
-    }
+        let aspect = Verdict.Cause.answers
+        var subject: String { "\(place): refusal \(message)" }
+        func entries(among declared: Declarations) -> [String] { declared.matching(subject) }
 
-    private static let mostQuoted = 3
+        var words: Explanation { "\(place): \(message), at `\(statement)`" }
+        var detail: String? { statement.isEmpty ? "of a statement" : "of `\(statement)`" }
 
-    static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
-        guard judged.isChange else { return CheckResult() }
-        noteServersWithoutLog(in: judged, filling: &verdict)
-        let refusals = newRefusals(in: judged.record)
-        let undeclared = refusals.filter { judged.declarations.matching($0.label).isEmpty }
-        for refusal in refusals where !judged.declarations.matching(refusal.label).isEmpty {
-            verdict.change?.insert(.init(.declared, refusal.label, refusal.detail))
+        static func wording(of refusals: [Self], in judged: JudgedCase) -> Wording {
+            let mostQuoted = 3
+            let quoted = refusals.prefix(mostQuoted).flatMap(\.words.facts)
+            let more = refusals.count > mostQuoted ? ["and \(refusals.count - mostQuoted) more"] : []
+            return Wording(
+                explanation: Explanation(
+                    ["the database has refused statements for a missing right"] + quoted + more,
+                    next: "Give the app's user that right, or run these statements as a user who has it."))
         }
-        var result = CheckResult(
-            name: "statements", usedDeclarations: refusals.map(\.label).flatMap(judged.declarations.matching))
-        guard !undeclared.isEmpty else { return result }
-        let quoted = undeclared.prefix(mostQuoted).map { "\($0.place): \($0.message), at `\($0.statement)`" }
-        let more = undeclared.count > mostQuoted ? ["and \(undeclared.count - mostQuoted) more"] : []
-        let facts = ["the database has refused statements for a missing right"] + quoted + more
-        let next = "Give the app's user that right, or run these statements as a user who has it."
-        result.objections = [.failed(.answers, Explanation(facts, next: next))]
-        return result
     }
+
+    private let judged: JudgedCase
+
+    init?(_ judged: JudgedCase) {
+        guard judged.isChange else { return nil }
+        self.judged = judged
+    }
+
+    let name: String? = "statements"
 
     /// The first survey follows the change itself, and a round of questions has only what was refused meanwhile.
     ///
     /// So a job is not blamed here, since the base is asked before its jobs have run.
-    private static func newRefusals(in record: CaseRecord) -> [Refusal] {
-        func logged(in survey: LabSurvey?) -> [Refusal] {
-            (survey?.items(.server) ?? []).flatMap { server in
-                (server.refusals ?? [:]).sorted(by: <).map {
-                    Refusal(place: server.place, message: $0.key, statement: $0.value)
-                }
-            }
-        }
+    var findings: [any CaseFinding] {
+        let record = judged.record
         let asked = [record.answers, record.logins].compactMap(\.self)
         let whileAsked = asked.flatMap(\.rounds).flatMap(\.answers.refusals).map {
             Refusal(place: $0.place, message: $0.message, statement: $0.statement)
         }
-        var known = Set(logged(in: record.survey?.before).map(\.label))
-        return (logged(in: record.survey?.readings.first?.after) + whileAsked).filter { refusal in
-            !asked.contains { $0.base.hasSeen(refusal.label) } && known.insert(refusal.label).inserted
+        let known = Set(logged(in: record.survey?.before).map(\.subject))
+        var seen: Set<String> = []
+        let all = logged(in: record.survey?.readings.first?.after) + whileAsked
+        return all.filter { seen.insert($0.subject).inserted }.map { found in
+            var refusal = found
+            refusal.isInBase =
+                known.contains(found.subject) || asked.contains { $0.base.hasSeen(found.subject) }
+            return refusal
         }
     }
 
-    private static func noteServersWithoutLog(in judged: JudgedCase, filling verdict: inout Verdict) {
+    private func logged(in survey: LabSurvey?) -> [Refusal] {
+        (survey?.items(.server) ?? []).flatMap { server in
+            (server.refusals ?? [:]).sorted(by: <).map {
+                Refusal(place: server.place, message: $0.key, statement: $0.value)
+            }
+        }
+    }
+
+    func report(in verdict: inout Verdict) {
         let altered = judged.summary?.serversWithAlteredTables ?? []
         let servers = judged.record.survey?.readings.first?.after.items(.server) ?? []
         let silent = servers.filter { $0.about["logs refusals"] == "no" && altered.contains($0.label) }

@@ -1,3 +1,4 @@
+import Basics
 package import Evidence
 import Foundation
 
@@ -51,9 +52,9 @@ package struct CaseRecord: Codable, Sendable {
     package static let withheld = Verdict.withheld
 
     /// The unfinished verdict, with the facts that need no judging, such as the fault and the steps.
-    package var draft: Verdict
+    @Indirect package var draft: Verdict
     /// The conditions that the case must meet besides the health checks and the ledger; nil if the lab is not surveyed.
-    package var rules: RecoveryRules?
+    @Indirect package var rules: RecoveryRules?
     /// Whether the lab's output is kept out of the evidence, because it may quote a real backup.
     package var withholdsOutput = false
     /// The time at which the backup began.
@@ -67,18 +68,18 @@ package struct CaseRecord: Codable, Sendable {
     /// The time at which the lab was healthy again.
     package var healthy: Double?
     package var section = Section()
-    package var ledger = LedgerRecord()
+    @Indirect package var ledger = LedgerRecord()
     package var crashes = Crashes()
-    package var survey: SurveyRecord?
-    package var change: ChangeRecord?
-    package var answers: AnswersRecord?
+    @Indirect package var survey: SurveyRecord?
+    @Indirect package var change: ChangeRecord?
+    @Indirect package var answers: AnswersRecord?
     /// The answers behind the manifest's `logins`, which are asked once, after the last survey.
-    package var logins: AnswersRecord?
+    @Indirect package var logins: AnswersRecord?
     /// The machines that were restarted after the recovery, and came up healthy.
     package var rebooted: [String]?
     package var host = HostRecord()
     /// The reason why a phase stopped early; nil if no phase did.
-    package var ending: Objection?
+    @Indirect package var ending: Objection?
     /// Objections from phases that could not check something, but continued.
     package var doubts: [Objection] = []
     /// The wait whose timeout made one of the checks in ``draft`` fail; nil if no check timed out.

@@ -37,7 +37,7 @@ package struct ChangeRecord: Codable, Sendable {
     package var outages: [String: ClosedRange<Double>]?
     /// The outage of each store and probe after a plain restart in the base; nil if that was not tried.
     package var plainRestartSeconds: [String: Double]?
-    /// What the lab ignores; nil in a record of version 1.7 or older.
+    /// What the lab ignores; nil if the case has ended before that was known.
     package var ignored: IgnoredRecord?
     /// The workloads of Kubernetes; nil if the lab has no cluster.
     package var workloads: WorkloadRecord?
@@ -63,7 +63,7 @@ package struct ChangeRecord: Codable, Sendable {
     ///
     /// A file with a skipped play may have other plays that did run.
     package var appliesNothing: Bool {
-        fileCount > 0 && notApplied.count == fileCount && !MissedPlays.areAmong(notApplied)
+        fileCount > 0 && notApplied.count == fileCount && !notApplied.contains(where: \.hasSkippedPlay)
     }
 
     package init(drills: [String: Targets], fileCount: Int) {

@@ -29,44 +29,24 @@ package struct HostRecord: Codable, Sendable {
     /// Either problem could be the cause of any objection.
     package var harm: String?
 
-    /// Replaces an objection if the host may be to blame, for example because it slept.
+    /// What has disturbed the whole case; nil if the host was at worst busy.
+    var problem: String? {
+        stop ?? harm
+            ?? slept.map {
+                "this host slept for \($0.asTime) in the middle of the drill, so the drill "
+                    + "proves nothing: keep the host awake and drill again"
+            }
+    }
+
+    /// Whether the host may be to blame for a finding.
     ///
-    /// The replacement names the host's problem, and makes the case unproven instead of failed.
-    func excusing(_ objections: [Objection], ofDrill isDrill: Bool) -> [Objection] {
-        // Stopping a machine was not part of the case, so the case proves nothing, even if no check has objected.
-        if let reasonForStop = stop { return [.unproven(.host, Explanation([reasonForStop]))] }
-        // A killed machine or a full disk can explain any objection. But a case without objections still passes.
-        if let hostProblem = harm, !objections.isEmpty { return [blamingHost(hostProblem, for: objections)] }
-        if let slept { return excusingSleep(of: slept, objections, ofDrill: isDrill) }
-        // A host that stayed awake may still have been busy, which can explain only timeouts.
-        return objections.map(excusingTimeout)
-    }
-
-    private func excusingSleep(of seconds: Double, _ objections: [Objection], ofDrill isDrill: Bool)
-        -> [Objection]
-    {
-        let words =
-            "this host slept for \(seconds.asTime) in the middle of the drill, so the drill "
-            + "proves nothing: keep the host awake and drill again"
-        let objectionToSleep = blamingHost(words, for: objections)
-        // Some of the checks that judge a change measure time, so the sleep replaces all other objections.
-        guard isDrill else { return [objectionToSleep] }
-        // In a drill, sleep can explain a timeout, but not a wrong command or a lost write.
-        let withoutTimeouts = objections.filter { $0.wait == nil }
-        return [objectionToSleep] + withoutTimeouts
-    }
-
-    private func blamingHost(_ problem: String, for objections: [Objection]) -> Objection {
-        let lastSeen: Explanation = objections.gravest.map { "last seen: \($0)" } ?? Explanation([])
-        return .unproven(.host, Explanation([problem]) + lastSeen)
-    }
-
-    private func excusingTimeout(_ objection: Objection) -> Objection {
-        guard let wait = objection.wait, let reason = excuse(for: wait) else { return objection }
-        // Such an objection normally advises `mayDiffer`. The host is to blame here, so give other advice.
-        let advisesDeclaration = [.outage, .answers].contains(objection.cause)
-        let next = advisesDeclaration ? "Run the case again on an idle host." : nil
-        return .unproven(.host, Explanation([reason], next: next) + "last seen: \(objection)")
+    /// - Parameter wait: The wait whose timeout is all that shows the finding, if there is one.
+    func mayHaveCaused(findingAfter wait: Objection.Wait?, ofDrill isDrill: Bool) -> Bool {
+        if stop != nil || harm != nil { return true }
+        // In a drill, sleep can explain a timeout, but not a wrong command or a lost write. Some of the checks that
+        // judge a change measure time.
+        if slept != nil { return wait != nil || !isDrill }
+        return wait.flatMap(excuse) != nil
     }
 
     /// Describes how the host delayed the case during a wait; nil if the delay is too short to explain the timeout.

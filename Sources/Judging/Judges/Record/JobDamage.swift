@@ -12,6 +12,8 @@ package struct JobDamage: Codable, Sendable {
     package let words: String
     /// Whether some or all of the item's data is gone.
     let isLoss: Bool
+    /// How many cells, lines or other parts of the item differ; nil for a loss.
+    let extent: Int?
 
     package init(_ finding: SurveyComparison.ItemFinding, by job: String, or others: [String]) {
         self.job = job
@@ -19,5 +21,14 @@ package struct JobDamage: Codable, Sendable {
         item = finding.item.id
         words = finding.words
         isLoss = finding.isLostData
+        extent = isLoss ? nil : finding.extent
+    }
+
+    /// Whether a later survey still shows this damage.
+    ///
+    /// A row may also change by itself while a job runs, so the difference must be as large as it was. But if the job
+    /// has deleted data from an item, any remaining difference in that item is blamed on the job.
+    func explains(_ difference: SurveyComparison.ItemFinding) -> Bool {
+        difference.item.id == item && (isLoss || difference.extent == extent)
     }
 }

@@ -38,35 +38,30 @@ package struct WorkloadRecord: Codable, Sendable {
         }
     }
 
-    /// What works in the lab and not in production, as `Sources/Python/components/hazards.py` reads it.
-    package struct Hazards: Codable, Sendable {
-        struct Hazard: Codable, Sendable {
-            let label: String
-            let detail: String
-            /// Whether k3s or Longhorn refuses it by default; otherwise it is only a risk.
-            let isRefused: Bool
-        }
-
-        /// Those that the base did not have.
-        let new: [Hazard]
-        /// What the next reading is compared with.
-        package let state: String
-    }
-
     let before: [Workload]
     /// The ids of the containers that ran before the change.
     package let oldContainers: Set<String>
     package var after: [Workload]?
     package var trials: [Trial] = []
-    /// Nil in a record of version 1.8 or older, as are the hazards.
+    /// Nil in a record of version 1.8 or older.
     package var trialsOfBase: [Trial]?
-    package var hazards: Hazards?
+    /// Nil in a record of version 1.9 or older.
+    package var objectsBefore: ClusterObjects?
+    package var objectsAfter: ClusterObjects?
+    /// The faults of routes and Services when the rollout ended; nil unless the lab is a built-in cluster.
+    package var faults: ClusterFaults?
     /// Whether an old container has a probe.
     package var hasUntriedProbes: Bool?
     package var wait: Objection.Wait?
 
     /// The probes that fail or cannot be sent even without the change.
     package var probesBrokenInBase: [String] { (trialsOfBase ?? []).filter { $0.error != nil }.map(\.name) }
+
+    /// What works in the changed lab and not in production; nil unless both labs were read.
+    var hazards: Hazards? {
+        guard let objectsBefore, let objectsAfter else { return nil }
+        return Hazards(of: objectsAfter, since: objectsBefore)
+    }
 
     package init(before: [Workload], oldContainers: Set<String>) {
         self.before = before

@@ -6,7 +6,7 @@ import Ledger
 struct CaseEvidence: Sendable {
     let folder: URL
     /// The verdict; unproven, with the reason, if there is none or it cannot be read.
-    let verdict: Verdict
+    @Indirect private(set) var verdict: Verdict
     /// The journal's whole lines.
     let events: [JournalEvent]
     /// The clients' writes, by store.
@@ -18,7 +18,7 @@ struct CaseEvidence: Sendable {
     init(_ found: VerdictList.Case) {
         folder = found.folder
         verdict = found.verdict
-        guard !verdict.quotesBackup(in: folder) else {
+        guard !found.verdict.quotesBackup(in: found.folder) else {
             self.events = []
             self.writes = [:]
             self.problems = ["The journal and the ledger are left out, since they may quote a real backup."]

@@ -5,7 +5,7 @@ import Foundation
 struct RunEvidence: Sendable {
     let name: String
     /// The run's record; nil if `run.json` cannot be read.
-    let record: RunRecord?
+    @Indirect private(set) var record: RunRecord?
     /// Why there is no record.
     let problem: String?
     /// Its cases, in the order in which they began.

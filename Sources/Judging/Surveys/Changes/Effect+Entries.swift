@@ -1,4 +1,5 @@
 import Basics
+import Findings
 
 extension [Effect] {
     /// The `--may-differ` arguments, called entries, with which the user can allow these losses and no other.

@@ -120,8 +120,8 @@ package struct LabData: Sendable {
 
     private static func isOfUnusedProgram(_ folder: LabSurvey.Item, files: [LabFile]) -> Bool {
         let isKnownToHaveData = !folder.isOutsideDataFolders
-        let isInFolderForPrograms = ["/opt", "/var/lib", "/var/spool"].contains(where: folder.path.isAt)
-        guard isInFolderForPrograms, !isKnownToHaveData else { return false }
+
+        guard SystemFolders.all.mayBeOfUnusedProgram(folder.path), !isKnownToHaveData else { return false }
         return files.allSatisfy { file in file.services.isEmpty && file.item.facts["owner"] == "root:root" }
     }
 

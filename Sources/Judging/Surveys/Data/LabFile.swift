@@ -43,9 +43,8 @@ package struct LabFile: Sendable {
 
         // The survey does not hash executables. So a readable file with a size but no hash is a program.
         let isProgram = item.facts["size"] != nil && item.facts["content"] == nil && item.doubt == nil
-        let isFileOfSystem = ["/", "/var/lib"].contains(root.path) && item.kind == .file
-        let isInSystemFolder = ["/boot", "/etc", "/root", "/usr"].contains(where: path.isAt)
-        return !isProgram && !isFileOfSystem && !isInSystemFolder
+        return !isProgram
+            && !SystemFolders.all.isInstalled(path, directlyIn: item.kind == .file ? root.path : nil)
     }
 
     /// The paths of the files that a backup of this item must read.

@@ -128,7 +128,7 @@ package struct Restoration: Sendable {
     private static func countsAsRestored(
         _ folder: String, restoredCount: Int, among all: [Path], backups: Set<String>
     ) -> Bool {
-        guard !isShared(folder) else { return false }
+        guard !SystemFolders.all.hasFilesOfOthers(folder) else { return false }
         let prefix = withFinalSlash(folder)
         let fileCount = all.count { $0.name.hasPrefix(prefix) }
         let containsBackups = backups.contains { $0.hasPrefix(prefix) }
@@ -137,13 +137,6 @@ package struct Restoration: Sendable {
 
     private static func withFinalSlash(_ folder: String) -> String { folder == "/" ? folder : "\(folder)/" }
 
-    /// Whether a folder also contains files of packages and other programs, as `/etc/nginx`, `/srv` and `/var/lib` do.
-    private static func isShared(_ folder: String) -> Bool {
-        let isAtEtcOrUsr = folder.wholeMatch(of: /\/(etc|usr)(\/.*)?/) != nil
-        let isDirectlyInVarOrHome = folder.wholeMatch(of: /\/(var|home)\/[^\/]+/) != nil
-        let isStandardFolder = ["/", "/root", "/srv", "/opt", "/var", "/home"].contains(folder)
-        return isAtEtcOrUsr || isDirectlyInVarOrHome || isStandardFolder
-    }
 }
 
 private struct RestoredFiles {

@@ -34,24 +34,12 @@ package struct Targets: Codable, Sendable {
             let namesBeforePattern = word.split(separator: "/").prefix { name in
                 !name.contains(where: "*?[{$".contains)
             }
-            guard !Self.isSharedFolder(Array(namesBeforePattern)) else { continue }
-            paths[machine ?? Self.anyMachine, default: []].insert(
-                "/" + namesBeforePattern.joined(separator: "/"))
+            let path = "/" + namesBeforePattern.joined(separator: "/")
+            if !SystemFolders.all.isShared(path) {
+                paths[machine ?? Self.anyMachine, default: []].insert(path)
+            }
         }
     }
-
-    private static func isSharedFolder(_ names: [Substring]) -> Bool {
-        switch names.count {
-        case 0: true
-        case 1: sharedTopFolders.contains(names[0])
-        case 2: names[0] == "var"
-        default: false
-        }
-    }
-
-    private static let sharedTopFolders: Set<Substring> = [
-        "etc", "home", "media", "mnt", "opt", "srv", "usr", "var",
-    ]
 
     /// Whether a file is a target, or lies in a targeted folder, claim or machine.
     package func has(_ file: LabFile) -> Bool {

@@ -1,10 +1,10 @@
 import ArgumentParser
 import Basics
-import Environments
+import DrillEngine
+import DrillLab
 import Evidence
 import Foundation
 import Machines
-import ManifestLab
 import Provisioning
 
 /// Measures restores, cases and changes, in one run.
@@ -46,7 +46,7 @@ struct Bench: AsyncParsableCommand {
 
     func run() async throws {
         let environment = try choice.environment()
-        if let gitOps = environment.manifestProfile.gitOps, drills.isEmpty, against == nil {
+        if let gitOps = environment.profile.gitOps, drills.isEmpty, against == nil {
             let bench = GitOpsBench(environment: environment, gitOps: gitOps)
             let runs = runs ?? 5
             return answer(try await Interrupt.guarding("the bench") { try await bench.report(runs: runs) })

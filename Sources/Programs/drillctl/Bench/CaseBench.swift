@@ -1,4 +1,5 @@
-import Environments
+import DrillEngine
+import DrillLab
 import Evidence
 import Foundation
 import Machines

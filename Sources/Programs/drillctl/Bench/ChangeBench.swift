@@ -1,8 +1,9 @@
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Evidence
 import Foundation
 import Machines
-import ManifestLab
 import Watch
 
 /// Measures what an operator waits for after an edit: the line of `drillctl watch`, and the verdict of `drillctl apply`.
@@ -14,7 +15,7 @@ struct ChangeBench {
 
     /// Returns nil for a profile without examples.
     init?(_ environment: DrillEnvironment) {
-        let changes = environment.manifestProfile.manifest.changes
+        let changes = environment.profile.manifest.changes
         examples = changes.compactMap { change in change.example.map { (change.name, $0) } }
         self.environment = environment
         if examples.isEmpty { return nil }

@@ -1,9 +1,10 @@
 import Boundary
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Evidence
 import Foundation
 import Machines
-import ManifestLab
 import Provisioning
 import Watch
 
@@ -71,7 +72,7 @@ struct GitOpsBench {
         let copy = try DrillEnvironment(
             checkout: project.checkout, profile: project.checkout.profile(named: environment.profile.name),
             provider: environment.provider, say: tell)
-        let pulled = copy.manifestProfile.gitOps?.pulledImages(in: copy.cache)
+        let pulled = copy.profile.gitOps?.pulledImages(in: copy.cache)
         defer { if let pulled { try? FileManager.default.removeItem(atPath: pulled) } }
         let (events, sink) = AsyncThrowingStream<WatchEvent, any Error>.makeStream()
         return try await withThrowingTaskGroup(of: Void.self) { group in

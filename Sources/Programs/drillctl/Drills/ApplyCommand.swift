@@ -1,6 +1,7 @@
 import Apply
 import ArgumentParser
-import Environments
+import DrillEngine
+import DrillManifest
 import Evidence
 import Judges
 

@@ -1,5 +1,6 @@
 import ArgumentParser
-import Environments
+import DrillEngine
+import DrillLab
 import Evidence
 import Foundation
 import Machines

@@ -1,6 +1,8 @@
 import ArgumentParser
+import DrillEngine
+import DrillLab
+import DrillManifest
 import DrillRunner
-import Environments
 import Foundation
 import Operator
 import Runbooks

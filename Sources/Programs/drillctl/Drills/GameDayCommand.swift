@@ -1,11 +1,12 @@
 import ArgumentParser
+import DrillEngine
+import DrillLab
+import DrillManifest
 import DrillRunner
-import Environments
 import Evidence
 import Foundation
 import GameDay
 import Machines
-import ManifestLab
 import ProjectSetup
 import Report
 import Runbooks

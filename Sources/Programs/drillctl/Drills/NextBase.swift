@@ -1,8 +1,9 @@
 import Apply
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Foundation
 import Machines
-import ManifestLab
 
 /// Builds the changed lab in the background, so that it is in the cache when the next change needs it as its base.
 ///
@@ -42,7 +43,7 @@ actor NextBase {
 
     /// Copies the project and builds its checkpoint; this runs in the background process.
     static func build(_ environment: DrillEnvironment) async throws {
-        let profile = environment.manifestProfile
+        let profile = environment.profile
         let copy = try await ScratchProject(copying: environment.checkout)
         defer { copy.remove() }
         // `leave()` waits for this line.

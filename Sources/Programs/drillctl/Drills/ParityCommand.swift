@@ -1,9 +1,9 @@
 import ArgumentParser
+import DrillEngine
+import DrillLab
 import DrillRunner
-import Environments
 import Evidence
 import Foundation
-import ManifestLab
 
 /// Runs the gate `Parity`, with prod's facts if the operator has them.
 struct ParityCommand: AsyncParsableCommand {
@@ -34,7 +34,7 @@ struct ParityCommand: AsyncParsableCommand {
         // Read the file first, so that a mistake in it shows before the lab is built.
         let facts = try prod.map { try ProdFacts(contentsOf: $0) }
         let environment = try choice.environment()
-        let gate = Parity.gate(in: environment, prod: facts)
+        let gate = Parity.gate(of: environment.profile, prod: facts)
         let runner = Runner(Selection.Chosen(gates: [gate]), in: environment)
         let verdict = try await Interrupt.guarding("the run") {
             try await environment.prepare().run(gate, in: runner.run).verdict

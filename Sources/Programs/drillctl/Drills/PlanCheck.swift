@@ -1,9 +1,9 @@
 import ArgumentParser
 import DNSRules
-import Environments
+import DrillLab
+import DrillManifest
 import Evidence
 import Foundation
-import ManifestLab
 
 /// Checks an OpenTofu plan against the rules of the gate `Plan`, without a sandbox.
 struct PlanCheck: ParsableCommand {
@@ -102,7 +102,7 @@ struct PlanCheck: ParsableCommand {
         if profile != nil || (protect.isEmpty && zoneId == nil) {
             let checkout = try Checkout()
             let name = profile ?? checkout.chosenProfile()
-            let own = try checkout.project(ofProfile: name).profile(named: name).planRules
+            let own = try checkout.project(ofProfile: name).profile(named: name).planGate?.rules
             guard own != nil || profile == nil else {
                 throw DrillError(
                     "profile \(name) has no gate Plan", next: "name another, or leave --profile out")

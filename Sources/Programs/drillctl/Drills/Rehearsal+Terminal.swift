@@ -1,6 +1,6 @@
 import Apply
+import DrillEngine
 import DrillRunner
-import Environments
 
 extension Rehearsal {
     /// Builds the images, and cleans up after Ctrl-C.

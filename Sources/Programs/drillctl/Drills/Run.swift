@@ -1,6 +1,7 @@
 import ArgumentParser
+import DrillEngine
+import DrillManifest
 import DrillRunner
-import Environments
 
 /// Runs drills without `swift test`.
 struct Run: AsyncParsableCommand {

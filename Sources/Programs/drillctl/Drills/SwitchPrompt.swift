@@ -1,4 +1,5 @@
-import Environments
+import DrillEngine
+import DrillLab
 import Foundation
 import Machines
 

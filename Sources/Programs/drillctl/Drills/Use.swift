@@ -1,7 +1,7 @@
 import ArgumentParser
-import Environments
+import DrillLab
+import DrillManifest
 import Foundation
-import ManifestLab
 
 /// Saves the default profile, for commands that name none.
 struct Use: ParsableCommand {

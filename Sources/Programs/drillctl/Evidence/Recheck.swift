@@ -1,6 +1,5 @@
 import ArgumentParser
 import Boundary
-import Environments
 import Evidence
 import Foundation
 import Judges

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Environments
 import Evidence
 import Foundation
 import Report

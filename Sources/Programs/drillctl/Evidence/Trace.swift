@@ -1,6 +1,5 @@
 import ArgumentParser
 import Boundary
-import Environments
 import Foundation
 
 /// Checks a recorded trace for IP sockets that were opened outside every sandbox.

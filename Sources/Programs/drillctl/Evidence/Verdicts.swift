@@ -1,5 +1,5 @@
 import ArgumentParser
-import Environments
+import DrillManifest
 import Evidence
 import Foundation
 

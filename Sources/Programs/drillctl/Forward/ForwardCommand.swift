@@ -1,6 +1,7 @@
 import ArgumentParser
 import Boundary
-import Environments
+import DrillEngine
+import DrillLab
 import Forward
 import Foundation
 import Machines

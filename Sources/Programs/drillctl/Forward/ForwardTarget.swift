@@ -1,5 +1,5 @@
 import ArgumentParser
-import Environments
+import Basics
 
 /// A port of a lab's machine to offer on this host, written `[LOCAL:]HOST:PORT` as for `ssh -L`.
 struct ForwardTarget: Equatable, CustomStringConvertible {

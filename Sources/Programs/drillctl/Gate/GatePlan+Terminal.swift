@@ -1,6 +1,7 @@
 import Apply
+import DrillEngine
+import DrillLab
 import DrillRunner
-import Environments
 import Evidence
 import Foundation
 import GatePlanning

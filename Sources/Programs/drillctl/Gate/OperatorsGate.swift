@@ -1,6 +1,5 @@
 import ArgumentParser
 import DrillRunner
-import Environments
 import Evidence
 import Foundation
 import Gate

@@ -1,5 +1,7 @@
 import ArgumentParser
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Evidence
 import Foundation
 import HostDoctor
@@ -34,7 +36,9 @@ struct Doctor: AsyncParsableCommand {
         let runs = try RunFolders.open()
         let found = try await Interrupt.guarding("the namespace that was tried") {
             guard let environment else { return await HostReport.checkForAnyLab(cache: cache, runs: runs) }
-            return await HostReport.check(for: environment)
+            return await HostReport.check(
+                for: environment.profile, on: environment.provider, cache: environment.cache,
+                runs: environment.runs)
         }
         print(json ? try Self.json(found) : Self.text(found))
         if report {

@@ -1,4 +1,5 @@
-import Environments
+import DrillEngine
+import DrillManifest
 import Evidence
 import Foundation
 import Machines

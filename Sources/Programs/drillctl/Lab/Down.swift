@@ -1,5 +1,6 @@
 import ArgumentParser
-import Environments
+import Basics
+import DrillEngine
 import Machines
 
 /// Ends the lab that `up` or `watch` started.

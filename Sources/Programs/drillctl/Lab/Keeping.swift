@@ -1,9 +1,10 @@
 import Boundary
 import ContainerProvider
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Foundation
 import Machines
-import ManifestLab
 
 /// A request to resume a failed build, with the name of the provider that is wanted.
 typealias ResumeRequest = LabRequest<String, SupervisorReport>

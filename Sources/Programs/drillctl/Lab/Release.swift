@@ -1,5 +1,6 @@
 import ArgumentParser
-import Environments
+import Basics
+import DrillEngine
 import Foundation
 import Machines
 

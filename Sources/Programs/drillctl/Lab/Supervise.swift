@@ -1,10 +1,10 @@
 import ArgumentParser
 import Boundary
-import Environments
+import DrillEngine
+import DrillLab
 import Evidence
 import Foundation
 import Machines
-import ManifestLab
 
 /// The hidden command that `up` starts as a supervisor: it owns one sandbox until it is told to end.
 struct Supervise: AsyncParsableCommand {

@@ -1,5 +1,6 @@
 import Boundary
-import Environments
+import DrillEngine
+import DrillLab
 import Foundation
 import Machines
 

@@ -1,5 +1,7 @@
 import ArgumentParser
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Foundation
 import Machines
 import Watch

@@ -1,5 +1,6 @@
 import ArgumentParser
-import Environments
+import DrillEngine
+import DrillManifest
 import Evidence
 import Foundation
 import ProjectSetup

@@ -1,12 +1,13 @@
 import ArgumentParser
 import Boundary
+import DrillEngine
+import DrillLab
+import DrillManifest
 import DrillRunner
-import Environments
 import Evidence
 import Foundation
 import Gate
 import Machines
-import ManifestLab
 import ProjectSetup
 import Runbooks
 import StrictYAML
@@ -87,7 +88,7 @@ struct Validate: AsyncParsableCommand {
                 problems.append("\(error)")
             }
         }
-        var loaded: ManifestProfile?
+        var loaded: Profile?
         try await attempt { loaded = try checkout.profile(named: name, as: Settings(variables: [:])) }
         guard let profile = loaded else { return (problems, gaps, 0) }
         try await attempt { try profile.checkParityManifest() }

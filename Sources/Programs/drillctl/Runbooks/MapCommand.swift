@@ -1,7 +1,8 @@
 import ArgumentParser
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Foundation
-import ManifestLab
 import Runbooks
 
 /// Commands about RECOVERY_MAP.md.

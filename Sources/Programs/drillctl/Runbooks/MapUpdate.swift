@@ -1,5 +1,5 @@
 import ArgumentParser
-import Environments
+import DrillEngine
 import Evidence
 import Foundation
 import Runbooks

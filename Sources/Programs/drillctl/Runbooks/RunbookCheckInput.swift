@@ -1,8 +1,9 @@
 import Boundary
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Foundation
 import Machines
-import ManifestLab
 import Operator
 import Runbooks
 import StrictYAML
@@ -32,9 +33,9 @@ struct RunbookCheckInput {
             ?? found?.chosenProfile() ?? Settings.current.profile ?? Checkout.defaultProfile
         let checkout = found?.project(ofProfile: name)
 
-        var described: ManifestProfile?
+        var described: Profile?
         if let document, let folder, isProfile {
-            described = try ManifestProfile(
+            described = try Profile(
                 name: name, manifest: ProfileManifest(document, folder: folder), collections: "")
         } else {
             described = try checkout?.profile(named: name, as: Settings(variables: [:]))
@@ -72,7 +73,7 @@ struct RunbookCheckInput {
         return ("\(URL(filePath: file).deletingLastPathComponent().relativePath)/\(settings.path)", settings)
     }
 
-    private static func checked(_ described: ManifestProfile?) throws -> CheckedProfile {
+    private static func checked(_ described: Profile?) throws -> CheckedProfile {
         try (described?.checked(cache: try? Cache.standard()) ?? CheckedProfile())
             .with(
                 manualSteps: described?.manualSteps() ?? .empty, production: described?.production() ?? .lab)

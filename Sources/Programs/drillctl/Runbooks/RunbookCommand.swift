@@ -1,6 +1,6 @@
 import ArgumentParser
+import DrillEngine
 import DrillRunner
-import Environments
 import Evidence
 import Runbooks
 

@@ -1,6 +1,7 @@
 import ArgumentParser
-import Environments
-import ManifestLab
+import DrillEngine
+import DrillLab
+import DrillManifest
 
 /// The options `--profile` and `--provider`, for every command that needs a profile's lab.
 struct ProfileChoice: ParsableArguments {
@@ -27,7 +28,7 @@ struct ProfileChoice: ParsableArguments {
     }
 
     /// The chosen profile alone, for commands that start no machine.
-    func load() throws -> any Profile {
+    func load() throws -> Profile {
         let (project, name) = try Checkout.chosen(by: settings)
         return try project.profile(named: name, as: settings)
     }

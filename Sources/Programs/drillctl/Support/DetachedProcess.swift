@@ -1,4 +1,4 @@
-import Environments
+import DrillManifest
 import Foundation
 
 /// A second instance of this program, in a session of its own, so that neither a closed terminal nor Ctrl-C ends it.

@@ -1,5 +1,4 @@
 import Boundary
-import Environments
 import Foundation
 
 #if canImport(Glibc)

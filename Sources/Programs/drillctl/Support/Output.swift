@@ -1,5 +1,6 @@
 import Basics
-import Environments
+import DrillEngine
+import DrillManifest
 import Evidence
 import Foundation
 import Gate

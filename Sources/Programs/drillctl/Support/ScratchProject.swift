@@ -1,6 +1,6 @@
 import Basics
 import Boundary
-import Environments
+import DrillManifest
 import Foundation
 import Subprocess
 

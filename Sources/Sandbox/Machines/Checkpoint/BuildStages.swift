@@ -32,12 +32,10 @@ extension CheckpointBuilder {
     /// - Parameter layout: Names the runtime's format, in which a saved step must not depend on an earlier one.
     package func provisionInSteps(with runtime: any Runtime, layout: String, into folder: String) async throws
     {
-        guard let lab = profile as? any StagedProfile else {
-            return try await provision(with: runtime, into: folder)
-        }
+
         func key(of number: Int) throws -> CacheKey {
             var key = try blankKey(over: runtime.image)
-            key.add(layout, string: try lab.savedSteps().dropFirst(number).first ?? "")
+            key.add(layout, string: try profile.savedSteps().dropFirst(number).first ?? "")
             return key
         }
         func run(_ number: Int, into folder: String) async throws {
@@ -56,10 +54,10 @@ extension CheckpointBuilder {
                 source = .provisioned(entry)
             }
             try await build(with: runtime, from: source, into: folder) {
-                try await lab.provision($0, step: number, progress: progress)
+                try await profile.provision($0, step: number, progress: progress)
             }
         }
-        try await run(lab.savedSteps().count, into: folder)
+        try await run(profile.savedSteps().count, into: folder)
     }
 
     private func build(

@@ -3,8 +3,8 @@ extension CheckpointBuilder {
     ///
     /// Returns `base` for a lab with a checkpoint of its own, and for a lab on VMs, which deploys at each restore.
     package func deployed(on base: Checkpoint) async throws -> Checkpoint {
-        guard let lab = profile as? any StagedProfile, base.description.strength == .disks,
-            let inputs = try lab.deployedInputs()
+        guard base.description.strength == .disks,
+            let inputs = try profile.deployedInputs()
         else { return base }
         var key = CacheKey()
         try key.add("base", file: base.entry.manifest)
@@ -15,9 +15,9 @@ extension CheckpointBuilder {
             progress.note("deploying the project once; later sandboxes start from the deployed lab")
             let source = BootSource.checkpoint(base, .disks)
             try await boot(base.runtime, from: source, freezeInto: folder).closing { sandbox in
-                try await lab.awaken(sandbox, progress: progress)
-                try await lab.verifyHealthy(sandbox, deadline: .seconds(120))
-                try await lab.deployToSave(sandbox)
+                try await profile.awaken(sandbox, progress: progress)
+                try await profile.verifyHealthy(sandbox, deadline: .seconds(120))
+                try await profile.deployToSave(sandbox)
                 try await freeze(sandbox, with: base.runtime, into: folder)
             }
             try Checkpoint.describe(

@@ -8,7 +8,7 @@ import Foundation
 package struct CheckpointBuilder: Sendable {
     /// What makes the machines.
     package let provider: any Provider
-    package let profile: any LabProfile
+    package let profile: any LabRecipe
     /// What blank machines have.
     package let image: DebianImage
     package let cache: Cache
@@ -23,7 +23,7 @@ package struct CheckpointBuilder: Sendable {
 
     /// Makes a builder for a profile; nothing is built until ``checkpoint()`` is called.
     package init(
-        profile: any LabProfile, provider: any Provider, image: DebianImage, cache: Cache, runs: RunFolders,
+        profile: any LabRecipe, provider: any Provider, image: DebianImage, cache: Cache, runs: RunFolders,
         tools: String, programs: [String: String] = [:], progress: BringUp
     ) {
         self.profile = profile

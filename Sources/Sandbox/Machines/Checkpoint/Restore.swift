@@ -140,7 +140,7 @@ extension CheckpointBuilder {
             // If all sandboxes are being ended by now, this throws, and the `catch` below ends the new one too.
             try OpenSandboxes.checkMayBegin()
             try await request.runtime.prepare(opened, from: request.source)
-            let service = try await (profile as? any StagedProfile)?.serve(at: opened)
+            let service = try await profile.serve(at: opened)
             let machines = try await withThrowingTaskGroup(of: (any Machine).self) { group in
                 for spec in request.plan.machines {
                     group.addTask { try await request.runtime.start(spec, at: opened, from: request.source) }

@@ -1,6 +1,6 @@
 /// What the machines of a lab are made of: names, addresses, memory and disks.
 ///
-/// A plan is data only. What runs on the machines is a profile's business (see ``LabProfile``).
+/// A plan is data only. What runs on the machines is a profile's business (see ``LabRecipe``).
 package struct LabPlan: Sendable {
     /// The profile's name, which is also its folder's name under `Fixtures/`.
     package var profile: String

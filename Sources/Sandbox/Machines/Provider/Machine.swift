@@ -37,10 +37,6 @@ public protocol Machine: Sendable {
     /// - Throws: ``MachineError`` when it is on, or no sentinel was laid out.
     func readSentinel() async throws -> Sentinel.Reading
 
-    /// Makes its disk lie until its next boot: programs are told that their data is flushed, but it stays in the disk's
-    /// volatile cache.
-    func ignoreFlushes() async throws
-
     /// Limits its disk to this many bytes a second, reads and writes together, until its power ends.
     func slowDisk(bytesPerSecond: Int) async throws
 

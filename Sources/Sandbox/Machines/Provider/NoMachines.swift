@@ -9,8 +9,8 @@ package struct NoMachines: Provider {
     package init() {}
 
     /// A profile's lab without its machines.
-    package static func lab(like plan: LabPlan) -> any LabProfile {
-        var lab = ProfileWithoutMachines(plan: plan)
+    package static func lab(like plan: LabPlan) -> any LabRecipe {
+        var lab = RecipeWithoutMachines(plan: plan)
         lab.plan.machines = []
         return lab
     }
@@ -38,7 +38,7 @@ package struct NoMachines: Provider {
     }
 }
 
-private struct ProfileWithoutMachines: LabProfile {
+private struct RecipeWithoutMachines: LabRecipe {
     var plan: LabPlan
     let provisioningInputs: [String: String] = [:]
 

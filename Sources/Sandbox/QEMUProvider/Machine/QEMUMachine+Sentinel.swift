@@ -2,7 +2,7 @@ import Boundary
 import Foundation
 import Machines
 
-/// Marks a machine's disk, so that its next power cut can be proved, and makes the disk lie about flushes.
+/// Marks a machine's disk, so that its next power cut can be proved.
 extension QEMUMachine {
     private static let guestFile = "/var/tmp/power-sentinel"
 
@@ -46,19 +46,4 @@ extension QEMUMachine {
         return reading
     }
 
-    /// Makes the guest believe that its disk has no volatile cache, so that it sends no more flushes.
-    ///
-    /// QEMU cannot drop them: its NBD client passes flushes on even if its node has `cache.no-flush`. nbdkit can
-    /// (`cache=unsafe`), but only from its start, and a checkpoint's machines are already running. The file written
-    /// here changes the kernel's view of the device, not the device (Documentation/ABI/stable/sysfs-block,
-    /// queue/write_cache).
-    func ignoreFlushes() async throws {
-        let view = "/sys/block/vda/queue/write_cache"
-        let told = try await run(
-            ["sh", "-ec", "echo 'write through' >\(view); cat \(view)"], input: nil, deadline: .seconds(30))
-        guard told.exit == 0, told.stdout == "write through\n" else {
-            throw MachineError(
-                "\(name): its disk could not be set to skip flushes", lastSeen: told.stdout + told.stderr)
-        }
-    }
 }

@@ -6,7 +6,7 @@ import Synchronization
 import Testing
 
 /// Two machines with a few files and a login, and nothing else.
-final class TinyLab: LabProfile {
+final class TinyLab: LabRecipe {
     /// A program of a container image, large enough to be shared with the checkpoint.
     static let sharedProgram = "/var/lib/containerd/snapshot/program"
     static let k3sProgram = "/var/lib/rancher/k3s/data/1/bin/program"

@@ -74,7 +74,7 @@ import Testing
         #expect(throws: MachineError.self) { try FileDigest.sha256(of: scratch("none")) }
     }
 
-    private struct Bare: LabProfile {
+    private struct Bare: LabRecipe {
         let plan = LabPlan(
             profile: "bare", folder: "/", machines: [], diskMB: 1)
         let provisioningInputs: [String: String] = [:]

@@ -1,6 +1,7 @@
-import Environments
+import DrillEngine
+import DrillLab
+import DrillManifest
 import Foundation
-import ManifestLab
 import Testing
 
 /// A project of two machines with one drill, whose runbook and settings a test chooses; its lab is never built.

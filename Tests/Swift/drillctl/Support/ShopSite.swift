@@ -1,7 +1,7 @@
-import Environments
+import DrillLab
+import DrillManifest
 import Evidence
 import Foundation
-import ManifestLab
 import Testing
 
 @testable import DrillEngine

@@ -1,0 +1,36 @@
+import Boundary
+import DrillLab
+import Machines
+import Provisioning
+package import Questions
+
+extension RunningLab {
+    /// Sends requests to the lab until it gives the expected answers, and returns the answers of the last try.
+    ///
+    /// - Parameters:
+    ///   - expected: The requests, with the answers that the healthy lab gave.
+    ///   - seconds: How long the lab has been healthy. Errors that its services logged before that are ignored.
+    ///   - isAwaited: Decides whether a missing or wrong answer is a reason to try again. For example, it returns false
+    ///     if the user has allowed that answer to differ.
+    package func answers(
+        untilLike expected: Specification, healthyFor seconds: Double? = nil,
+        isAwaited: (AnswerDifference) -> Bool = { _ in true }
+    ) async throws -> Answers {
+        let deadline = ContinuousClock.now + .seconds(30) * sandbox.provider.slowdown
+        var isFirstTry = true
+        while true {
+            let latestAnswers = try await answers(to: expected.questions, healthyFor: seconds)
+            let comparison = AnswerComparison(of: latestAnswers, with: expected.answers)
+            let lostAnswers = comparison.differences.filter { $0.weight == .lost && isAwaited($0) }
+            let isIncomplete = !lostAnswers.isEmpty || !comparison.unasked.isEmpty
+            // A service that does not answer at all may still be starting, so it gets time until the deadline.
+            let hasSilentService = lostAnswers.contains { $0.answer.outcome == .silent }
+            let mayStillStart = hasSilentService && .now < deadline
+            // A wrong answer, or a request that could not be sent, causes only one more try.
+            let getsRetry = isFirstTry && isIncomplete
+            guard mayStillStart || getsRetry else { return latestAnswers }
+            isFirstTry = false
+            try await Task.sleep(for: .seconds(2))
+        }
+    }
+}

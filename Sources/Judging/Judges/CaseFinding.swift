@@ -1,0 +1,70 @@
+import Basics
+import Evidence
+import Findings
+
+/// A finding about a case, which can also say what it is.
+protocol CaseFinding: Finding {
+    /// The side of the lab that it concerns. The verdict names that as its cause.
+    var aspect: Verdict.Cause { get }
+    /// The wait whose timeout is all that shows it; a host that was busy meanwhile may be to blame.
+    var wait: Objection.Wait? { get }
+    /// Whether it has appeared only after the reboot.
+    var isAfterBoot: Bool { get }
+    /// Whether no later phase or trial can explain it, so that the case may end early.
+    var isFinal: Bool { get }
+
+    /// What was found, without a full stop.
+    var words: Explanation { get }
+    /// What the verdict says if it lets the finding pass without an entry; nil for nothing.
+    var warning: String? { get }
+    /// What follows the subject among the effects of a change; nil if the finding is not listed there.
+    var detail: String? { get }
+    /// How it is listed there without an entry; nil if only a declared one is.
+    var listedAs: Verdict.ChangeReport.Effect.Kind? { get }
+
+    /// The reason of a verdict, from findings that have the same aspect and the same fate.
+    static func wording(of findings: [Self], in judged: JudgedCase) -> Wording
+    static func warnings(about findings: [Self]) -> [String]
+}
+
+extension CaseFinding {
+    var wait: Objection.Wait? { nil }
+    var isAfterBoot: Bool { false }
+    var isFinal: Bool { false }
+    var warning: String? { nil }
+    var detail: String? { nil }
+    var listedAs: Verdict.ChangeReport.Effect.Kind? { nil }
+
+    static func wording(of findings: [Self], in judged: JudgedCase) -> Wording { Wording(of: findings) }
+    static func warnings(about findings: [Self]) -> [String] { findings.compactMap(\.warning) }
+}
+
+/// How a verdict explains the findings that have decided it.
+struct Wording {
+    var explanation: Explanation
+    /// A version that quotes no output of the lab, for a case that has restored a real backup.
+    var withoutOutput: Explanation?
+    /// How many of the facts are findings of the survey; nil if they are no list of such findings.
+    var listedFacts: Int?
+    var suggestion: Suggestion?
+    /// False if the words cannot contain anything from the lab, and so are never withheld.
+    var mayQuoteLab = true
+}
+
+extension Wording {
+    /// Lists the words of each finding.
+    init(of findings: [some CaseFinding]) {
+        self.init(explanation: findings.dropFirst().map(\.words).reduce(findings[0].words, +))
+    }
+}
+
+/// A harmless finding of which the verdict warns, and which no entry allows.
+struct Concern: CaseFinding {
+    let aspect: Verdict.Cause
+    let subject: String
+    var isInBase = false
+    let warning: String?
+
+    let isHarmless = true
+    var words: Explanation { Explanation([warning ?? subject]) }
+}

@@ -1,0 +1,244 @@
+import Basics
+import Evidence
+import Findings
+import Surveys
+
+/// The effects, warnings and notes that a verdict reports for an applied change.
+struct ChangeSummary {
+    private let record: CaseRecord
+    private let before: LabSurvey
+    private let comparisons: [SurveyComparison]
+    private let harmless: HarmlessEffects
+    private let groups: EffectGroups
+    /// The effects that matter for the data: losses, unchecked items, and differences allowed by `--may-differ`.
+    private let findings: [Effect]
+    /// One effect for each item that has changed without a loss of data.
+    private let others: [Effect]
+    private let allowed: Declarations
+    /// The comparison of the scheduled jobs; nil unless they have run both before and after the change.
+    private(set) var backups: JobComparison?
+
+    /// Returns nil if the lab was not surveyed after the change.
+    ///
+    /// - Parameter comparisons: For each survey after the change, in order, its comparison with the unchanged lab.
+    init?(of record: CaseRecord, comparisons: [SurveyComparison]) {
+        guard let survey = record.survey, let harmless = survey.harmlessEffects, !comparisons.isEmpty
+        else { return nil }
+        self.record = record
+        self.comparisons = comparisons
+        self.harmless = harmless
+        groups = EffectGroups(of: harmless)
+        before = survey.before
+        allowed = Declarations(patterns: record.rules?.mayDiffer ?? [])
+        findings = Self.findings(in: comparisons)
+        others = harmless.each
+        backups = Self.compareJobs(of: record, survey: survey, kept: harmless.kept)
+    }
+
+    private static func findings(in comparisons: [SurveyComparison]) -> [Effect] {
+        let lost = Effect.all(.lost, of: comparisons.last?.differences ?? [])
+        let unchecked = Effect.all(.notSeen, of: merged(\.unseen, of: comparisons))
+        let allowedByUser = Effect.all(.declared, of: merged(\.declared, of: comparisons))
+        return lost + unchecked + allowedByUser
+    }
+
+    /// Returns nil unless the jobs have run both before and after the change.
+    private static func compareJobs(of record: CaseRecord, survey: SurveyRecord, kept: KeptData)
+        -> JobComparison?
+    {
+        guard let savedBefore = record.change?.savedBefore, let savedAfter = record.change?.savedAfter,
+            var origins = survey.origins?.afterTheChange
+        else { return nil }
+        // The files that the jobs write after the change are backups, and must not be taken for data.
+        origins.backups.merge(savedAfter.copies) { old, new in old.union(new) }
+        let dataAfterChange = DataItems(in: survey.readings[0].after, origins: origins)
+        return JobComparison(
+            before: savedBefore, after: savedAfter, kept: kept, data: dataAfterChange,
+            copies: survey.before.copies)
+    }
+
+    /// If the last comparison lists an item, the earlier findings for that item are dropped.
+    private static func merged(
+        _ list: (SurveyComparison) -> [SurveyComparison.ItemFinding], of comparisons: [SurveyComparison]
+    ) -> [SurveyComparison.ItemFinding] {
+        let latest = comparisons.last.map(list) ?? []
+        let latestIDs = Set(latest.map(\.item.id))
+        let earlier = comparisons.dropLast().flatMap(list)
+        return latest + earlier.filter { !latestIDs.contains($0.item.id) }
+    }
+
+    var success: String {
+        if findings.isEmpty {
+            let isAllRead = comparisons.allSatisfy(\.unread.isEmpty)
+            return isAllRead
+                ? "all old data is still there" : "nothing is lost of the data that could be read"
+        }
+        let isDeclared = findings.allSatisfy { $0.kind == .declared }
+        return isDeclared ? "nothing is lost but what is declared" : "nothing was lost before the reboot"
+    }
+
+    var effects: [Verdict.ChangeReport.Effect] {
+        let failedProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }
+        let ofProbes = failedProbes.map { probe, total in
+            // A page or a port is judged by its longest outage, which the table shows too.
+            let seconds = record.change?.outages?[probe].map { $0.upperBound - $0.lowerBound } ?? total
+            return Verdict.ChangeReport.Effect(
+                .changed, "probe \(probe)", "failed for about \(seconds.asTime)")
+        }
+        let joined = Effect.joiningPrograms(harmless.joiningAccounts(others), besides: harmless.kept.data)
+        let ofItems = (findings + HarmlessEffects.listing(joined) + harmless.chartVersions).map(grouped)
+        return (ofItems + ofProbes).orderedByKind
+    }
+
+    private func grouped(_ effect: Effect) -> Verdict.ChangeReport.Effect {
+        var listed = Verdict.ChangeReport.Effect(effect)
+        listed.grouping = .init(
+            group: groups.name(for: effect), noun: groups.noun(for: effect), count: effect.count,
+            rewrittenTable: effect.isRewrite ? effect.item.name : nil,
+            rows: effect.isRewrite ? effect.item.count : nil)
+        return listed
+    }
+
+    /// A summary of the tables in each database; nil if the lab has no tables.
+    var databases: [Verdict.ChangeReport.Database]? {
+        let tolerated = Effect.all(.lost, of: comparisons[0].tolerated)
+        let summaries = groups.databases(after: findings + others + tolerated)
+        if summaries.isEmpty { return nil }
+        return summaries.map {
+            .init(name: $0.name, tables: $0.tables, unchanged: $0.unchanged, largestKept: $0.largestKept)
+        }
+    }
+
+    /// The labels of the servers in which the change has altered a table.
+    var serversWithAlteredTables: Set<String> {
+        Set((findings + others).map(\.item).filter { $0.kind == .table }.compactMap(\.server))
+    }
+
+    /// The effects without any text that could quote a real backup.
+    var withheldEffects: [Effect] {
+        let origins = record.survey?.origins ?? Origins()
+        return Effect.withheld(findings + others, installed: origins.afterTheChange.installed)
+    }
+
+    /// The harmless findings about the data.
+    var concerns: [Concern] { warnings.map { Concern(aspect: .survey, subject: "the data", warning: $0) } }
+
+    private var warnings: [String] {
+        let toleratedLosses = Effect.all(.lost, of: comparisons[0].tolerated).map { loss in
+            "This is taken for a migration's own version or for the data of an `emptyDir`: \(loss.what): \(loss.detail)."
+        }
+        let requiredColumns = harmless.newlyRequiredColumns.map { column in
+            "`\(column)` is now required and has no default. Each insert that leaves it out will fail."
+        }
+        let migratedEmptyTables = emptyTables.compactMap(\.warning)
+        let newTimes = harmless.columnsWithNewTimes.map { column in
+            "In the rows that came back with new ids, `\(column)` now has the time of the change."
+        }
+
+        let fewerReplicas = record.survey?.readings.first?.after.warningsOfFewerReplicas(than: before) ?? []
+        return toleratedLosses + requiredColumns + newTimes + migratedEmptyTables
+            + forgottenFolders + fewerReplicas
+    }
+
+    private var emptyTables: [EmptyTables] {
+        // Only the main case of `drillctl apply` names empty tables. The other cases do not repeat that.
+        guard record.draft.case == Verdict.applyCase else { return [] }
+        return EmptyTables.all(in: harmless.kept.data, after: findings + others, churn: harmless.churn)
+    }
+
+    private var forgottenFolders: [String] {
+        guard let after = record.survey?.readings.first?.after else { return [] }
+        return harmless.kept.warningsOfForgottenFolders(from: before, to: after)
+    }
+
+    /// One sentence for each entry that can cover several tables, with all tables that it has excused.
+    private var excusedTables: [String] {
+        allowed.patterns.compactMap { entry in
+            let tables = comparisons.last?.tables(excusedBy: entry) ?? []
+            guard !tables.isEmpty, entry.contains(#/[*?\[]|^\S+ database\s/#) else { return nil }
+            let names = tables.map { "\($0.name) (\(($0.count ?? 0).counting("row")))" }
+            return "The entry `\(entry)` has excused \(names.joined(separator: ", "))."
+        }
+    }
+
+    var notes: [String] {
+        var notes = excusedTables
+        if !harmless.endedUnits.isEmpty {
+            notes.append("These have ended by themselves, with status 0: \(harmless.endedUnits.inWords).")
+        }
+        let remade = before.items.filter { record.survey?.origins?.remadeFiles?.contains($0.id) == true }
+        if !remade.isEmpty {
+            notes.append(
+                "These are no data, since a restart of their service makes them again: \(remade.map(\.label).inWords)."
+            )
+        }
+        return notes
+    }
+
+    /// The notes that do not depend on the change.
+    var notesOnLab: [String] {
+        guard let unsaved = backups?.neverSaved, !unsaved.isEmpty else { return [] }
+        return ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
+    }
+
+    /// The entries of `--may-differ` that would allow what is lost, or was not seen.
+    var entriesForLosses: [String] { findings.filter { $0.kind != .declared }.entries(in: before) }
+
+    /// Returns the labels of the touched data that each drill restores, by the drill's name.
+    func restoringDrills(among drills: [String: Targets]) -> [String: [String]] {
+        let touchedLabels = labelsOfTouchedData
+        var labelsByDrill: [String: [String]] = [:]
+        for part in harmless.kept.data.parts where touchedLabels.contains(part.label) {
+            for drill in Self.bestDrills(restoring: part, among: drills) {
+                labelsByDrill[drill, default: []].append(part.label)
+            }
+        }
+        return labelsByDrill
+    }
+
+    private var labelsOfTouchedData: Set<String> {
+        let altered = harmless.kept.data.parts(touchedBy: findings + others, in: before).map(\.label)
+        let withAlteredBackup = backups?.labelsOfDataWithChangedBackup(given: others) ?? []
+        let migratedWhileEmpty = emptyTables.filter(\.isMigrated).map(\.database)
+        return Set(altered).union(withAlteredBackup).union(migratedWhileEmpty)
+    }
+}
+
+extension ChangeSummary {
+    /// Returns the quickest drills that restore one database, volume or folder.
+    ///
+    /// A drill that destroys a whole machine takes far longer than a drill that destroys only data.
+    private static func bestDrills(restoring part: LabData.Part, among drills: [String: Targets]) -> [String]
+    {
+        let restoring = drills.filter { _, targets in targets.touches(part) }
+        let dataOnly = restoring.filter { _, targets in targets.machines.isEmpty }
+        return dataOnly.isEmpty ? Array(restoring.keys.sorted().prefix(1)) : dataOnly.keys.sorted()
+    }
+}
+
+extension EmptyTables {
+    fileprivate var warning: String? {
+        let next = "To try the change on production's data, add `--after DRILL` (docs/guides/06-changes.md)."
+        if !altered.isEmpty {
+            return "The change has altered tables of `\(database)` that are empty in the lab, "
+                + "so no loss in them can be seen: \(altered.inWords). \(next)"
+        }
+        guard mayHideMigration else { return nil }
+        return "`\(database)` has empty tables in the lab, in which a migration leaves no trace. \(next)"
+    }
+}
+
+extension Verdict.ChangeReport.Effect {
+    init(_ effect: Effect) {
+        let kind: Kind =
+            switch effect.kind {
+            case .lost: .lost
+            case .notSeen: .notSeen
+            case .declared: .declared
+            case .removed: .removed
+            case .changed: .changed
+            case .added: .added
+            }
+        self.init(kind, effect.what, effect.detail)
+    }
+}
