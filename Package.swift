@@ -219,7 +219,7 @@ let package = Package(
             [
                 "Basics", "Boundary", "ContainerProvider", "DrillEngine", "DrillManifest", "EmbeddedPython",
                 "Evidence", "JobWatching", "Judges", "FaultsAndProbes", "Provisioning", "PinnedTools",
-                "Ledger", "Machines", "DrillLab", "Runbooks", "StrictYAML", "Surveys",
+                "Ledger", "Machines", "DrillLab", "Questions", "Runbooks", "StrictYAML", "Surveys",
             ]),
         module(
             "DrillRunner", in: "Features",

@@ -75,7 +75,7 @@ wanted=(
     # the sandbox's resolver; this package has the program and no service
     dnsmasq-base
     # to ask as a client does: with forms, name servers and MariaDB
-    python3-mechanize python3-dnspython python3-pymysql
+    python3-lxml python3-dnspython python3-pymysql
     # to show what it did
     strace
     # to check runbooks

@@ -6,6 +6,7 @@ import Evidence
 import JobWatching
 import Judges
 import Machines
+import Questions
 import Runbooks
 
 /// Applies a project's change to the lab of its base, while clients write to that lab.
@@ -157,6 +158,9 @@ struct ChangeRun: Sendable {
             OfferPackages(change: change, fixture: fixture),
         ])
         let answersAfterRestore = try await restoreFirst(in: checks, knowing: knownBase)
+        // A login may write to the lab, so it comes before the first survey.
+        let hasLogins = !change.before.manifest.logins.isEmpty && restore == nil
+        let oldSessions = hasLogins ? try await checks.system.beginSessions() : nil
         try await runner.run(preparation(for: variant) + [ReadWorkloads(change: change), StartClients()])
 
         let change = variant == .takenBack ? change.reverted : change
@@ -182,10 +186,12 @@ struct ChangeRun: Sendable {
         try await run(Ask(base: answers, isEarly: true), RunJobs(jobs: jobs))
         try await runner.run(planned.restart, on: changedLab)
         try await run(CheckAgain(change: change), Ask(base: answers))
-        guard let behindLogins = base.behindLogins else { return }
-        // The base would have to be asked after the restore, where a link could delete what the change must keep.
-        guard restore == nil else { return await checks.note("The `logins` are not tried with --after.") }
-        try await run(Ask(behindLogins: behindLogins))
+        guard await runner.record.change?.appliesNothing != true else { return }
+        // The base would have to be visited after the restore, where that could delete what the change must keep.
+        guard restore == nil else {
+            return await checks.note("With --after, no form is sent, and the `logins` are not tried.")
+        }
+        try await run(Visit(like: base.visit, oldSessions: oldSessions))
     }
 
     /// Returns the phases that take the survey with which the lab is later compared.

@@ -3,10 +3,11 @@ import Machines
 import Questions
 import Surveys
 
-/// What a save may take from a cluster: the data that its containers see, and the guards on its ways in.
+/// What a save may take from a cluster: the data that its containers see, its guards, and what its apps do.
 struct ClusterState: Sendable {
     var mounts: LabSurvey
     let ways: WaysIn
+    let apps: AppsInUse
 }
 
 /// Compares a cluster with the last healthy one, by the judges of `drillctl apply`, and remembers what the user accepts.
@@ -65,7 +66,9 @@ struct SaveLosses: Sendable {
         }
         let data = old.mounts.hiddenData(in: now.mounts)
         losses += data.hidden.map { "data is hidden: \($0.trimmingPrefix("kubernetes: "))" }
-        return (losses + now.ways.losses(since: old.ways), notes + data.doubts)
+        return (
+            losses + now.ways.losses(since: old.ways) + now.apps.losses(since: old.apps), notes + data.doubts
+        )
     }
 }
 
@@ -88,7 +91,8 @@ actor LossWatch {
         let healthy = losses.healthy
         async let mounts = testbed.mounts(after: healthy?.mounts)
         async let ways = testbed.waysIn(after: healthy?.ways)
-        let now = try await ClusterState(mounts: mounts, ways: ways)
+        async let apps = profile.appsInUse(in: sandbox)
+        let now = try await ClusterState(mounts: mounts, ways: ways, apps: apps)
         try Task.checkCancellation()
         return losses.judge(now, version: version)
     }

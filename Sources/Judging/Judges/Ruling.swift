@@ -11,6 +11,7 @@ package enum Ruling {
         [
             HealthCheck.self, WritesCheck.self, CrashCheck.self, StoreOutageCheck.self, WorkloadCheck.self,
             ServicesCheck.self, PageOutageCheck.self, RefusalCheck.self, DataCheck.self, AnswersCheck.self,
+            VisitCheck.self,
             JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self, UnappliedCheck.self,
             CourseCheck.self, HostCheck.self,
         ]

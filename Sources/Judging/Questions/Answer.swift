@@ -18,6 +18,12 @@ package struct Answer: Codable, Sendable, Equatable {
         /// Whether an entry of the manifest's `logins` gets a session.
         case login
         case page
+        /// What a form answers and stores.
+        case form
+        /// Whether a session from before a change still works.
+        case session
+        /// A program that keeps running in a container.
+        case program
         /// Whether a name server knows a name.
         case name
         /// Whether a mail server accepts a recipient.
@@ -71,6 +77,14 @@ package struct Answer: Codable, Sendable, Equatable {
     var shows: [String: Int]?
     /// How a page asks for a login, or how a login was passed: `form`, `basic` or `other`.
     var login: String?
+    /// Whether a page is a picture, a style sheet or the like.
+    var isAsset: Bool?
+    var privacy: Privacy?
+    var rows: [ShownRow]?
+    var forms: PageWithForms?
+    var sent: SentForm?
+    var program: Program?
+    var logged: Logged?
 
     /// The answer's name in messages and in `mayDiffer`, such as `office: port 80`.
     package var label: String { "\(place): \(name)" }
@@ -78,7 +92,7 @@ package struct Answer: Codable, Sendable, Equatable {
     /// The label of the answer's port, which is the same as the survey's label for that port.
     package var portLabel: String? { port.map { "\(place): port \($0)" } }
 
-    var isTimeout: Bool { outcome == .silent && isLate == true }
+    package var isTimeout: Bool { outcome == .silent && isLate == true }
 
     /// Whether this is a page that a visitor can use, perhaps after a login.
     var isServedPage: Bool { kind == .page && [.works, .login].contains(outcome) }
@@ -135,6 +149,31 @@ package struct Answers: Codable, Sendable {
         all.filter { $0.kind == .page && $0.login != nil }.map { String($0.name.trimmingPrefix("page ")) }
     }
 
+    package var pagesWithForms: [Answer.PageWithForms] { all.compactMap(\.forms) }
+
+    /// How many pages a visitor can use, and for how many of them a stranger has asked.
+    package var servedPages: (all: Int, asStranger: Int) {
+        let pages = all.filter { $0.isServedPage && $0.isAsset != true }
+        let isBehindLogins = all.contains { $0.kind == .login }
+        return (pages.count, pages.count { !isBehindLogins || $0.privacy != nil })
+    }
+
+    package var onlyPages: Answers {
+        var pages = Answers()
+        pages.all = all.filter { $0.kind == .page }
+        return pages
+    }
+
+    package var hasSession: Bool { all.contains { $0.kind == .session } }
+
+    /// The labels of the sessions from earlier that no longer work.
+    package var endedSessions: [String] {
+        all.filter { $0.kind == .session && $0.outcome != .works }.map(\.label)
+    }
+
+    /// Nil if there is no answer with this label.
+    package func works(_ label: String) -> Bool? { byID[label].map { $0.outcome == .works } }
+
     var byID: [String: Answer] { Dictionary(all.map { ($0.id, $0) }) { first, _ in first } }
 }
 
@@ -153,7 +192,7 @@ extension Answer.Kind {
         case .route: "guarded route"
         case .udp: "UDP port"
         case .refusal: "refused statement"
-        case .key, .variable, .port, .certificate, .login, .page: rawValue
+        case .key, .variable, .port, .certificate, .login, .page, .form, .session, .program: rawValue
         }
     }
 

@@ -10,9 +10,11 @@ package struct AnswerComparison: Sendable {
     private let earlier: [String: Answer]
     private let later: [String: Answer]
     private let roles: RoleComparison
+    private let errors: NewErrors
 
     package init(of answers: Answers, with base: BaseAnswers) {
-        earlier = Dictionary(base.steady.map { ($0.id, $0) }) { first, _ in first }
+        earlier = base.byID
+        errors = NewErrors(in: answers, unlike: base)
         later = answers.byID
         roles = RoleComparison(from: earlier, to: later)
         unasked = answers.unasked.filter { gap in base.steady.contains { $0.kind == gap.kind } }
@@ -26,7 +28,10 @@ package struct AnswerComparison: Sendable {
             WayComparison(of: ways, with: base.ways?[place] ?? ClusterWays()).changes
                 .flatMap { differences(of: $0, on: place) }
         }
-        let all = changed + new.sorted { $0.id < $1.id }.flatMap(differences(ofNew:)) + ofWays
+        let programs = ProgramComparison(before: base.steady, now: answers.all, seen: base.seen)
+        let all =
+            changed + (incomplete.contains(.program) ? [] : programs.differences)
+            + new.sorted { $0.id < $1.id }.flatMap(differences(ofNew:)) + ofWays
         differences = Answer.Kind.allCases.flatMap { kind in all.filter { $0.answer.kind == kind } }
     }
 
@@ -52,8 +57,11 @@ package struct AnswerComparison: Sendable {
             if old.isRouted == true, new.isRouted != true, new.outcome == .missing, new.matters {
                 return [.init(.lost, new, "\(contrast), since no route takes it")]
             }
-            return weight(ofPage: new, after: old).map { [.init($0, new, contrast)] }
-                ?? missingRows(from: old, to: new)
+            guard let weight = weight(ofPage: new, after: old) else {
+                return missingRows(from: old, to: new) + openedData(from: old, to: new)
+            }
+            // A style sheet gets a new name with each release.
+            return weight == .listed && old.isAsset == true ? [] : [.init(weight, new, contrast)]
         case .login where isLost:
             return [.init(.lost, new, "no longer works: it gives \(new.said)")]
         case .variable where isLost:
@@ -102,7 +110,7 @@ package struct AnswerComparison: Sendable {
         case .role:
             return roles.differences(from: nil, to: new)
         case .error where new.matters:
-            return [.init(.warning, new, "keeps showing a new error: `\(new.said)`")]
+            return [errors.difference(of: new)]
         default:
             return []
         }
@@ -118,6 +126,21 @@ package struct AnswerComparison: Sendable {
         let rows = lost.map { "\($0.value.counting("row")) of `\($0.key)`" }.inWords
         let redirect = new.said != old.said ? ": it gives \(new.said)" : ""
         return [.init(.lost, new, "showed \(rows), and shows none\(redirect)")]
+    }
+
+    /// An app may show its login with status 200, so only the text tells what a stranger gets.
+    private func openedData(from old: Answer, to new: Answer) -> [AnswerDifference] {
+        if let base = old.privacy, let texts = new.privacy?.opened(since: base) {
+            return [
+                .init(
+                    .opened, new,
+                    "is now open: a stranger sees \(texts.seen) of its \(texts.all.counting("line"))")
+            ]
+        }
+        guard old.login == "form", new.login == nil, old.shows?.isEmpty == true,
+            let table = new.shows?.keys.min()
+        else { return [] }
+        return [.init(.opened, new, "showed a login, and now shows rows of `\(table)` to a stranger")]
     }
 
     private func differences(of way: WayChange, on place: String) -> [AnswerDifference] {

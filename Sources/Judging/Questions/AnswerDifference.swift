@@ -7,6 +7,8 @@ package struct AnswerDifference: Sendable, Equatable {
         case opened
         /// Something has worked in the base, and no longer does.
         case lost
+        /// Something may be lost, and no rule can tell.
+        case unsure
         case warning
         /// The difference is only listed among the effects of a change.
         case listed
@@ -25,8 +27,8 @@ package struct AnswerDifference: Sendable, Equatable {
 
     package var sentence: String { "\(answer.label) \(detail)" }
 
-    /// Whether it fails a case unless it is declared.
-    package var isFailure: Bool { weight == .opened || weight == .lost }
+    /// Whether it keeps a case from passing, unless it is declared.
+    package var isFailure: Bool { [.opened, .lost, .unsure].contains(weight) }
 
     /// The `mayDiffer` entries that allow this difference; a port's entry covers losses behind it, but not new access.
     package func entries(among declared: Declarations) -> [String] {

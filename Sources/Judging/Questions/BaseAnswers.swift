@@ -51,8 +51,10 @@ package struct BaseAnswers: Codable, Sendable {
             later[old.id]?.outcome == old.outcome && later[old.id]?.grants == old.grants
                 && later[old.id]?.otherHost == old.otherHost
         }
-        // The clients of a database come and go, and so do UDP sockets. A route is compared even if it varies.
-        varying += steady.filter { !isRepeated($0) && ![.database, .udp, .route].contains($0.kind) }.map(
+        // The clients of a database come and go, and so do UDP sockets and programs. A route is compared even if it varies.
+        varying += steady.filter {
+            !isRepeated($0) && ![.database, .udp, .program, .route].contains($0.kind)
+        }.map(
             \.label)
         steady = steady.filter { isRepeated($0) || $0.kind == .route }
         for index in steady.indices {
@@ -61,8 +63,23 @@ package struct BaseAnswers: Codable, Sendable {
             let dropped = (old.shows ?? [:]).keys.filter { steady[index].shows?[$0] == nil }
             if !dropped.isEmpty { varying.append("the rows of \(dropped.sorted().inWords) on \(old.label)") }
         }
+        keepNumbers(repeatedIn: round)
         seen.formUnion(later.keys)
         unasked = (unasked + round.unasked).distinct
+    }
+
+    /// Leaves out the lines of a page that another round in the base has not shown, such as clocks and counters.
+    package mutating func keepNumbers(repeatedIn round: Answers) {
+        let later = round.byID
+        for (index, old) in steady.enumerated() {
+            guard let new = later[old.id], new.rows != old.rows else { continue }
+            steady[index].rows = old.rows?.map { row in
+                var row = row
+                let again = new.rows?.first(where: row.isOfSameRow)?.lines ?? []
+                row.lines.removeAll { !again.contains($0) }
+                return row
+            }
+        }
     }
 
     /// Leaves out the answers with these labels, which are known to vary.
@@ -72,7 +89,17 @@ package struct BaseAnswers: Codable, Sendable {
     }
 
     /// Whether the log with this label has errors even in the base.
-    package func hasErrors(in log: String) -> Bool { seen.contains { $0.hasPrefix("\(log): ") } }
+    package func hasErrors(in log: String) -> Bool { !errors(in: log).isEmpty }
+
+    func errors(in log: String) -> [Substring] {
+        seen.filter { $0.hasPrefix("\(log): ") }.map { $0.trimmingPrefix("\(log): ") }
+    }
+
+    var byID: [String: Answer] { Dictionary(steady.map { ($0.id, $0) }) { first, _ in first } }
+
+    package var pagesWithForms: [Answer.PageWithForms] { steady.compactMap(\.forms) }
+
+    package var hasWorkingPage: Bool { steady.contains { $0.kind == .page && $0.outcome == .works } }
 
     /// Whether any round of the base has had an answer with this label.
     package func hasSeen(_ label: String) -> Bool { seen.contains(label) }
@@ -96,7 +123,10 @@ package struct BaseAnswers: Codable, Sendable {
 
     /// What is asked, such as `1 port, 6 pages`; empty if nothing is.
     package var summary: String {
-        let counted = steady.filter { ![.paths, .udp].contains($0.kind) && $0.outcome != .silent }
+        let counted = steady.filter {
+            ![.paths, .udp].contains($0.kind) && $0.outcome != .silent
+                && ($0.program?.part ?? .beside) == .beside
+        }
         let kinds = Answer.Kind.allCases.map { kind in
             (noun: kind.noun, count: counted.count { $0.kind == kind })
         }

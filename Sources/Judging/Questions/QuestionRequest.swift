@@ -4,7 +4,7 @@ package import Surveys
 
 /// The input for one step of the questions in one place, and the command that runs the step there.
 package struct QuestionRequest: Encodable, Sendable {
-    /// A module in `Sources/Python/questions`; a round has these steps in this order.
+    /// A module in `Sources/Python/questions`.
     package enum Step: String, Encodable, Sendable {
         /// Each machine reports what can be asked about it.
         case overview
@@ -12,14 +12,50 @@ package struct QuestionRequest: Encodable, Sendable {
         case clients
         /// Each machine asks the questions that its own services would.
         case insiders
-        /// The operator's side logs in, and asks for the pages there; this takes the place of `clients`.
+        /// The operator's side logs in, and asks for the pages there.
         case sessions
+        /// The operator's side sends the forms.
+        case sending
+        /// The operator's side begins sessions, or tries those that it has begun.
+        case oldSessions = "old_sessions"
+        /// Each machine names the programs in its containers, as it also does among `insiders`.
+        case programs = "lasting_programs"
         /// The operator's side looks for logins; this step belongs to no round.
         case doors
         /// The operator's side asks only about the ways into the built-in cluster; this belongs to no round either.
         case ways = "ways_in"
 
-        package var isOnMachines: Bool { self == .overview || self == .insiders }
+        package var isOnMachines: Bool { [.overview, .insiders, .programs].contains(self) }
+    }
+
+    /// The questions that are asked together.
+    package enum Round: String, Codable, Sendable {
+        /// All that needs no login, and sends no form.
+        case clients
+        case behindLogins, forms, oldSessions
+        /// What `drillctl watch` asks of the apps.
+        case watch
+
+        package var steps: [Step] {
+            switch self {
+            case .clients: [.overview, .clients, .insiders]
+            case .behindLogins: [.overview, .sessions, .insiders]
+            case .forms: [.overview, .sending, .insiders]
+            case .oldSessions: [.oldSessions]
+            case .watch: [.sessions, .programs]
+            }
+        }
+    }
+
+    /// How many seconds ago the lab became healthy after its change or its boot, and was first asked since.
+    package struct Ages: Sendable {
+        package let healthy: Double
+        package let asked: Double
+
+        package init(healthy: Double, asked: Double) {
+            self.healthy = healthy
+            self.asked = asked
+        }
     }
 
     /// An entry of the manifest's `logins`.
@@ -64,8 +100,9 @@ package struct QuestionRequest: Encodable, Sendable {
     package var urls: [String] = []
     /// Pairs of a user and a database, which a stranger may try.
     package var logins: [[String]] = []
-    package var isBehindLogins = false
-    /// The logins for the step `sessions`.
+    package var round = Round.clients
+    package var pagesWithForms: [Answer.PageWithForms] = []
+    /// The manifest's `logins`.
     package var accounts: [Account] = []
     /// The values that a page may show.
     package var tables: [TableValues] = []
@@ -79,6 +116,8 @@ package struct QuestionRequest: Encodable, Sendable {
     package var asksForKeys = false
     /// For how long the lab has been healthy since its change or its boot; nil in the base.
     package var secondsHealthy: Double?
+    /// For how long it has been asked since then.
+    package var secondsAsked: Double?
 
     package init() {}
 
@@ -107,13 +146,18 @@ package struct Questionnaire: Codable, Sendable {
     /// The questions that were chosen for each step and place, keyed like `overview on pi1`.
     private var chosen: [String: String] = [:]
     package let logins: [[String]]
-    /// Whether these are the questions behind the manifest's `logins`.
-    package let isBehindLogins: Bool
+    package let round: QuestionRequest.Round
     package private(set) var tables: [TableValues]
+    package var pagesWithForms: [Answer.PageWithForms] = []
+
+    package init(formsOn pages: [Answer.PageWithForms]) {
+        self.init(.forms)
+        pagesWithForms = pages
+    }
 
     /// Starts a questionnaire; a stranger tries each database with each role, first with the role of the same name.
-    package init(for survey: LabSurvey, isBehindLogins: Bool = false) {
-        self.isBehindLogins = isBehindLogins
+    package init(_ round: QuestionRequest.Round, for survey: LabSurvey = LabSurvey()) {
+        self.round = round
         tables = TableValues.all(in: survey)
         let databases = Set(survey.items(.database).compactMap { $0.about["database"] }).sorted()
         let roles = Set(survey.items(.role).map { role in String(role.name.prefix { !" @".contains($0) }) })

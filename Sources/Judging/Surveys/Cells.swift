@@ -42,6 +42,9 @@ struct Cells {
         return checksum
     }
 
+    /// Whether a row has this checksum in the only one of ``columns``.
+    func hasOnly(_ checksum: UInt32, in row: Int) -> Bool { self[row] == checksum &* Self.prime }
+
     func checksums(of rows: some Sequence<Int>) -> Checksums {
         Checksums(values: rows.map { self[$0] }.sorted())
     }

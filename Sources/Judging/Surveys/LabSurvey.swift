@@ -38,6 +38,9 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     /// Describes each service that is still starting.
     package var starting: [String] = []
 
+    /// The marks of forms that its databases have.
+    package var marks: [String]?
+
     /// The containers of Docker, Podman and pods that are meant to keep running.
     var containers: [Container]?
     /// What each running container sees, by its id.
@@ -51,6 +54,7 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         items = parts.flatMap(\.items).filter { seenIDs.insert($0.id).inserted }
         unread = parts.flatMap(\.unread)
         starting = parts.flatMap(\.starting)
+        marks = parts.flatMap { $0.marks ?? [] }
         var containerIDs: Set<String> = []
         containers = parts.flatMap { $0.containers ?? [] }.filter { containerIDs.insert($0.id).inserted }
         views = Dictionary(parts.flatMap { $0.views ?? [:] }) { first, _ in first }

@@ -38,7 +38,7 @@ struct HostLook {
 
     /// Without one of these, some of a client's questions would not be asked.
     static var missingLibraries: [HostCheck] {
-        [("dns", "dnspython"), ("mechanize", "mechanize"), ("pymysql", "pymysql")]
+        [("dns", "dnspython"), ("lxml", "lxml"), ("pymysql", "pymysql")]
             .filter { module, _ in
                 !FileManager.default.fileExists(atPath: "/usr/lib/python3/dist-packages/\(module)")
             }

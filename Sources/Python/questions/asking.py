@@ -49,6 +49,7 @@ class Asking:
     def __init__(self, request: Json) -> None:
         self.request = request
         self.place: str = request["place"]
+        self.round: str = request.get("round", "clients")
         self.addresses: dict[str, str] = request["addresses"]
         self.slowdown: int = request["slowdown"]
         # The first round in the base chooses the questions, and each later round asks the same ones.

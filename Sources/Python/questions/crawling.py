@@ -1,16 +1,14 @@
-"""Chooses which pages of a site are asked: those that show old data, and otherwise the nearest."""
+"""Chooses which pages of a site are asked: those that show old data or have a form, and otherwise the nearest."""
 
-import re
 import time
 from collections.abc import Callable, Iterable
 
 from asking import TOO_LATE, in_parallel
-from web import Page
+from web import NUMBER, Page
 
 # docs/reference/changes.md states these.
 MOST_PAGES, MOST_NEW_PAGES, MOST_EXPLORED = 40, 10, 120
 BATCH = 12
-NUMBER = re.compile(r"\b(?=[a-f]*\d)[0-9a-f]{7,}\b|\d+")
 
 
 def shape(url: str) -> str:
@@ -65,17 +63,18 @@ class Crawl:
         self.get(entrances)
         self.follow(MOST_PAGES)
         self.follow(MOST_EXPLORED if has_tables else 0, share_of_time=0.5)
-        kept, tables = dict.fromkeys(entrances), set[str]()
+        kept, known = dict.fromkeys(entrances), set[object]()
         with_data = [url for url, page in self.pages.items() if page.shows]
-        for is_for_new_table, urls in (True, with_data), (False, with_data), (False, list(self.pages)):
+        with_forms = [url for url, page in self.pages.items() if page.forms]
+        for must_be_new, urls in (True, with_data), (True, with_forms), (False, with_data), (False, list(self.pages)):
             for url in urls:
                 way = [url]
                 while way[-1] not in kept:
                     way.append(self.parents[way[-1]])
-                is_wanted = not is_for_new_table or not tables.issuperset(self.pages[url].shows)
-                if is_wanted and len(kept) + len(way) - 1 <= MOST_PAGES:
+                offers = self.pages[url].forms if urls is with_forms else self.pages[url].shows
+                if not (must_be_new and known.issuperset(offers)) and len(kept) + len(way) - 1 <= MOST_PAGES:
                     kept |= dict.fromkeys(way)
-                    tables.update(self.pages[url].shows)
+                    known.update(offers)
         return {url: page for url, page in self.pages.items() if url in kept}
 
     def repeat(self, urls: list[str], explored: list[str]) -> dict[str, Page]:

@@ -3,6 +3,7 @@
 import access
 import connections
 import daemons
+import lasting_programs
 import logs
 import open_databases
 import refused_statements
@@ -16,7 +17,10 @@ def ask(asking: Asking) -> None:
     if "refusals" in asking.views[asking.place]:
         with asking.trying("refusal"):
             refused_statements.ask(asking)
-    if asking.request.get("isBehindLogins"):
+    if asking.round == "forms":
+        with asking.trying("error"):
+            logs.ask(asking, services)
+    if asking.round != "clients":
         return
     # This forks, so it comes before any thread.
     with asking.trying("access"):
@@ -25,3 +29,5 @@ def ask(asking: Asking) -> None:
         logs.ask(asking, services)
     with asking.trying("port"):
         connections.ask_other_machines(asking)
+    with asking.trying("program"):
+        lasting_programs.ask(asking)

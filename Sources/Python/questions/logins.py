@@ -6,8 +6,9 @@ import urllib.request
 from http.cookiejar import CookieJar
 from urllib.parse import quote_plus, urlsplit
 
+import forms
 import web
-from asking import Asking, Json, debian_module
+from asking import Asking, Json
 from web import Page
 
 MOST_LETTERS = 120
@@ -23,22 +24,13 @@ class Refused(Exception):
 
 def filled_form(page: Page, user: str, password: str) -> tuple[str, web.Form] | None:
     """The address and the content of the first form that asks for one password, with its hidden fields."""
-    mechanize = debian_module("mechanize")
-    browser = mechanize.Browser()
-    browser.set_response(mechanize.make_response(page.text, [("Content-Type", "text/html; charset=utf-8")], page.url))
-    for form in browser.forms():
-        kinds = [control.type for control in form.controls]
-        if kinds.count("password") != 1 or form.method.upper() != "POST":
-            continue
-        at = kinds.index("password")
-        form.set_all_readonly(False)
-        form.controls[at].value = password
-        for control in [one for one in form.controls[:at] if one.type in ("text", "email") and not one.disabled][-1:]:
-            control.value = user
-        request = form.click()
-        content = request.data if isinstance(request.data, bytes) else request.data.encode()
-        headers = {"Content-Type": request.get_header("Content-type"), "Referer": page.url}
-        return web.normal(request.get_full_url()), web.Form(content, headers | {"Origin": web.site_of(page.url)})
+    for form in forms.on(page):
+        if len(passwords := form.of_kind("password")) == 1:
+            before = form.fields[: form.fields.index(passwords[0])]
+            for field in [one for one in before if one in form.of_kind("text", "email")][-1:]:
+                field.value = user
+            passwords[0].value = password
+            return form.action, form.request()
     return None
 
 
@@ -46,24 +38,17 @@ def is_inside(page: Page) -> bool:
     return page.outcome == "works" and not page.has_login_form and not page.other_host
 
 
-class Session(web.Visitor):
-    """`account` is an entry of the manifest's `logins`."""
+class Guest(web.Visitor):
+    """A visitor who keeps his cookies, as a form needs."""
 
-    def __init__(self, asking: Asking, machine: str, account: Json) -> None:
-        self.asking, self.machine = asking, machine
-        self.url, self.user, self.password = web.normal(account["url"]), account["user"], account["password"]
+    def __init__(self, asking: Asking, machine: str, user: str = "") -> None:
+        self.asking, self.machine, self.user = asking, machine, user
         self.cookies = CookieJar()
-        self.is_basic = False
-        # The page that follows the login, and one that works only while the session lasts.
-        self.home = self.proof = self.url
 
     def headers(self, url: str) -> dict[str, str]:
         request = urllib.request.Request(url)
         self.cookies.add_cookie_header(request)
-        headers = dict(request.header_items())
-        if self.is_basic:
-            headers["Authorization"] = "Basic " + base64.b64encode(f"{self.user}:{self.password}".encode()).decode()
-        return headers
+        return dict(request.header_items())
 
     def receive(self, url: str, response: http.client.HTTPResponse) -> None:
         self.cookies.extract_cookies(response, urllib.request.Request(url))
@@ -71,18 +56,34 @@ class Session(web.Visitor):
     def get(self, url: str, form: web.Form | None = None) -> Page:
         return web.get(self.asking, self.machine, url, self, form)
 
+
+class Session(Guest):
+    """`account` is an entry of the manifest's `logins`."""
+
+    def __init__(self, asking: Asking, machine: str, account: Json) -> None:
+        super().__init__(asking, machine, account["user"])
+        self.url, self.password = web.normal(account["url"]), account["password"]
+        self.is_basic = False
+        # The page that follows the login, and one that works only while the session lasts.
+        self.home = self.proof = self.url
+
+    def headers(self, url: str) -> dict[str, str]:
+        login = base64.b64encode(f"{self.user}:{self.password}".encode()).decode()
+        return super().headers(url) | ({"Authorization": f"Basic {login}"} if self.is_basic else {})
+
     def log_in(self) -> None:
         self.cookies.clear()
         self.is_basic = False
         door = self.get(self.url)
-        if door.login == "basic":
-            self.is_basic = True
-            answer = self.get(self.url)
-            if answer.outcome != "works":
-                raise Refused(f"{answer.said} with the password", answer)
-            return
-        form = filled_form(door, self.user, self.password) if door.has_login_form else None
+        form = filled_form(door, self.user, self.password) if door.has_login_form and door.login != "basic" else None
         if not form:
+            # An app may take the basic login without asking for it, as Grafana does.
+            self.is_basic = door.outcome in ("login", "refused")
+            answer = self.get(self.url) if self.is_basic else door
+            if self.is_basic and answer.outcome == "works":
+                return
+            if door.login == "basic":
+                raise Refused(f"{answer.said} with the password", answer)
             raise Refused(f"{door.said}, and no form that posts a password", door)
         if urlsplit(form[0]).hostname != urlsplit(self.url).hostname:
             raise Refused(f"a form that goes to {urlsplit(form[0]).hostname}", door)

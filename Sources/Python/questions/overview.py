@@ -6,6 +6,7 @@ import os
 import pwd
 import re
 import subprocess
+import time
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -124,7 +125,9 @@ def ask(asking: Asking) -> None:
     services = daemons.running()
     if asking.request["asksForKeys"]:
         prepare_for_change(asking, services)
-    if asking.request.get("isBehindLogins"):
+    if asking.round == "forms":
+        asking.view |= {"logs": logs.sizes(services), "began": time.time()}
+    if asking.round != "clients":
         return
     listening = list(sockets(services))
     name_udp_ports(asking, listening)

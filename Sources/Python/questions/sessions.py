@@ -10,10 +10,17 @@ from logins import Refused, Session
 from shown_values import Values
 from web import Page
 
-# A token belongs to one session, and a link that needs one does something. The words only spare the lab some damage:
-# this round comes after the last survey, so no link can change a verdict about data.
-ACTION = re.compile(r"(?i)[?&][^=&]*(token|csrf|nonce|sesskey)[^=&]*=|=[0-9a-z]{24,}|delete|remove|destroy|purge|reset")
+# A token belongs to one session, and a link that needs one does something.
+ACTION = re.compile(r"(?i)[?&][^=&]*(token|csrf|nonce|sesskey)[^=&]*=|=[0-9a-z]{24,}")
 LOGS_OUT = "the end of the session"
+
+
+def acts(target: str) -> bool:
+    return bool(ACTION.search(target) or web.DESTROYS.search(target))
+
+
+def name_of(account: Json) -> str:
+    return f"login at {web.normal(account['url'])} as {account['user']}"
 
 
 def fetch(session: Session, url: str) -> Page:
@@ -23,7 +30,7 @@ def fetch(session: Session, url: str) -> Page:
         # A page for which the app knows its visitor is no form, no redirect and no error, and has links.
         is_plain = page.outcome == "works" and not (page.has_login_form or page.target or page.sets_cookie)
         if (is_plain and page.links) or page.outcome == "silent" or session.is_alive():
-            links = tuple(link for link, _ in page.labels if not ACTION.search(link.split("/", 3)[3]))
+            links = tuple(link for link, _ in page.labels if not acts(link.split("/", 3)[3]))
             if page.outcome == "login":
                 # The session lasts, so this is a page such as the one for a new password, or it is closed to this user.
                 page = page._replace(outcome="refused")
@@ -45,7 +52,7 @@ def machine_of(asking: Asking, url: str) -> str:
     """A host of a route may be on any machine."""
     if machine := asking.request["names"].get(urlsplit(url).hostname):
         return str(machine)
-    machines = sorted(asking.views)
+    machines = sorted(asking.views or asking.addresses)
     serving = (one for one in machines if web.get(asking, one, url).outcome not in ("silent", "missing"))
     return next(serving, machines[0])
 
@@ -53,7 +60,7 @@ def machine_of(asking: Asking, url: str) -> str:
 def ask_as(asking: Asking, account: Json, values: Values) -> None:
     url = web.normal(account["url"])
     session = Session(asking, machine_of(asking, url), account)
-    port, name = web.port_of(session.machine, url), f"login at {url} as {session.user}"
+    port, name = web.port_of(session.machine, url), name_of(account)
     try:
         session.log_in()
         site = pages.Site(asking, session.machine, url, values, session.user)
@@ -62,7 +69,7 @@ def ask_as(asking: Asking, account: Json, values: Values) -> None:
         asking.answer("login", port, name, error.outcome, str(error))
         return
     asking.answer("login", port, name, "works", "a session", login="basic" if session.is_basic else "form")
-    site.report(without_actions(found, [session.home]) if asking.is_first else found, [session.home])
+    site.report(without_actions(found, [session.home]) if asking.is_first else found, [session.home], name)
 
 
 def ask(asking: Asking) -> None:

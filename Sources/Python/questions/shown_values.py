@@ -4,8 +4,9 @@ import base64
 import re
 import zlib
 from array import array
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator
+from typing import NamedTuple
 
 from asking import Json
 
@@ -36,24 +37,38 @@ def is_telling(text: str) -> bool:
     return len(text) >= (3 if re.search(r"[^\W\d]", text) else 5)
 
 
+class Cell(NamedTuple):
+    table: str
+    column: str
+    checksum: int
+
+
 class Values:
     """`tables` are TableValues."""
 
     def __init__(self, tables: list[Json]) -> None:
         # For each engine and checksum, the tables and columns that have this value.
         self.owners: dict[str, dict[int, list[tuple[str, str]]]] = defaultdict(lambda: defaultdict(list))
+        self.repeated: set[Cell] = set()
         for table in tables:
             cells, width = array("I", base64.b64decode(table["cells"])), len(table["columns"])
             for offset, column in enumerate(table["columns"]):
                 owner = table["name"], column
-                for checksum in set(cells[offset::width]):
+                for checksum, count in Counter(cells[offset::width]).items():
                     self.owners[table["engine"]][checksum].append(owner)
+                    if count > 1:
+                        self.repeated.add(Cell(*owner, checksum))
 
-    def owners_of(self, text: str) -> Iterator[tuple[str, str]]:
+    def cells_with(self, text: str) -> Iterator[Cell]:
         for engine, owners in self.owners.items() if is_telling(text) else ():
             # SQLite's reader prints a number without quotes.
             for spelling in {SPELLINGS[engine](text), text}:
-                yield from owners.get(zlib.crc32(spelling.encode(errors="replace")), ())
+                checksum = zlib.crc32(spelling.encode(errors="replace"))
+                yield from (Cell(*owner, checksum) for owner in owners.get(checksum, ()))
+
+    def single_cells(self, text: str) -> list[Cell]:
+        """Those that no other row has in the same column."""
+        return sorted(set(self.cells_with(text)) - self.repeated)
 
     def in_texts(self, texts: Iterable[str]) -> dict[str, dict[str, list[int]]]:
         """For each table and column, the weight of each of its values that the texts have."""
@@ -62,7 +77,7 @@ class Values:
             weights[phrase] = max(weight, weights.get(phrase, 0))
         found: dict[str, dict[str, list[int]]] = defaultdict(lambda: defaultdict(list))
         for phrase, weight in weights.items():
-            for table, column in set(self.owners_of(phrase)):
+            for table, column, _ in set(self.cells_with(phrase)):
                 found[table][column].append(weight)
         return found
 

@@ -5,22 +5,29 @@ import http.client
 import json
 import re
 import ssl
+import zlib
 from html.parser import HTMLParser
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import quote, urljoin, urlsplit
 
-from asking import Asking, Port, in_words
+from asking import Asking, Port, debian_module, in_words
 
 MOST_REDIRECTS, MOST_BYTES = 5, 1 << 19
 SECONDS_OF_A_PAGE = 10
 READABLE = re.compile(r"html|json|text/(plain|csv)")
 # A string or a number of JSON, or a field of a plain text.
 FIELD = re.compile(r'"(?:[^"\\\n]|\\.)*"|[^",;\t\n{}\[\]]+')
+NUMBER = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b(?=[a-f]*\d)[0-9a-f]{7,}\b|\d+")
 USUAL_PORTS = {"http": 80, "https": 443}
 # A proxy says with these that its app has not answered.
 NOT_UP = (502, 503, 504)
 # The Traefik of the built-in bases sets this header if a route has taken the request.
 ROUTED = "X-Routed-By"
+# A script may draw the form of a login, and then only its path shows what it is.
+PATH_OF_A_LOGIN = re.compile(r"(?i)/(log.?in|sign.?in|auth)(\.\w+)?/?$")
+# These words only spare the lab some damage. No link or form that is missed can change a verdict about data, since the
+# visit comes after the last survey.
+DESTROYS = re.compile(r"(?i)delete|remove|destroy|purge|reset")
 
 # Certificates have a question of their own.
 ANY_CERTIFICATE = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -50,6 +57,12 @@ class Page(NamedTuple):
     # The links that a visitor can click, each with its text; and those whose text is a value of a table.
     labels: tuple[tuple[str, str], ...] = ()
     links_of_rows: tuple[str, ...] = ()
+    # That of the last answer; 0 without one.
+    status: int = 0
+    is_redirected: bool = False
+    # A checksum for each kind of form that posts something.
+    forms: tuple[int, ...] = ()
+    texts: frozenset[str] = frozenset()
 
 
 NO_PAGE = Page("silent", "")
@@ -82,6 +95,8 @@ class Document(HTMLParser):
         self.links: list[str] = []
         self.labels: list[tuple[str, str]] = []
         self.passwords = 0
+        # The address and the names of the fields of each form that posts something.
+        self.forms: list[list[str]] = []
         # What a visitor reads; and that with the values of fields, and with the data that a script would show.
         self.prose: list[str] = []
         self.texts: list[str] = []
@@ -100,6 +115,10 @@ class Document(HTMLParser):
         attributes = dict(attrs)
         self.passwords += tag == "input" and attributes.get("type") == "password"
         self.code = tag if tag in ("script", "style") else ""
+        if tag == "form" and (attributes.get("method") or "").lower() == "post":
+            self.forms.append([attributes.get("action") or urlsplit(self.url).path])
+        if self.forms and tag in ("input", "select", "textarea") and attributes.get("type") != "hidden":
+            self.forms[-1].append(attributes.get("name") or "")
         if tag == "input" and attributes.get("type") != "hidden":
             self.texts.append(attributes.get("value") or "")
         if target := attributes.get("href") or attributes.get("src"):
@@ -124,6 +143,11 @@ class Document(HTMLParser):
             self.texts.append(data)
             if self.is_in_link:
                 self.labels[-1] = self.labels[-1][0], f"{self.labels[-1][1]} {data}".strip()
+
+
+def tree_of(page: Page) -> Any:
+    html = debian_module("lxml.html").html
+    return html.document_fromstring(f"<html>{page.text}".encode(), html.HTMLParser(encoding="utf-8"))
 
 
 def normal(url: str) -> str:
@@ -179,7 +203,7 @@ def page_at(url: str, first_url: str, status: int, headers: http.client.HTTPMess
     target = "" if path.rstrip("/") == urlsplit(first_url).path.rstrip("/") else path
     outcome = outcome_of(status, document.passwords > 0)
     said = f"status {status}" + f" after a redirect to {target}" * bool(target)
-    if outcome == "works" and target and document.passwords:
+    if outcome == "works" and target and (document.passwords or PATH_OF_A_LOGIN.search(target)):
         outcome, said = "login", f"a redirect to a login at {target}"
     is_basic = status == 401 and "basic" in " ".join(headers.get_all("WWW-Authenticate", [])).lower()
     # A form with two passwords makes an account.
@@ -192,13 +216,16 @@ def page_at(url: str, first_url: str, status: int, headers: http.client.HTTPMess
         is_html=is_html,
         sets_cookie="Set-Cookie" in headers,
         labels=tuple(document.labels),
+        status=status,
+        forms=tuple(zlib.crc32(NUMBER.sub("", " ".join(form)).encode()) for form in document.forms),
+        texts=frozenset(filter(None, map(str.strip, document.texts))),
     )
 
 
 def get(asking: Asking, machine: str, first_url: str, visitor: Visitor = STRANGER, form: Form | None = None) -> Page:
     """Follows redirects as long as they stay with the same name. With a form, the first request posts it."""
     url = first_url
-    for _ in range(MOST_REDIRECTS):
+    for redirects in range(MOST_REDIRECTS):
         try:
             status, headers, text = request(asking, machine, url, visitor, form)
             location = headers.get("Location") if status // 100 == 3 else None
@@ -206,12 +233,12 @@ def get(asking: Asking, machine: str, first_url: str, visitor: Visitor = STRANGE
         except (OSError, ValueError, http.client.HTTPException) as error:
             return Page("silent", in_words(error))
         if location is None:
-            return page_at(url, first_url, status, headers, text)
+            return page_at(url, first_url, status, headers, text)._replace(is_redirected=redirects > 0)
         parts = urlsplit(target)
         if parts.hostname != urlsplit(url).hostname or parts.scheme not in USUAL_PORTS:
             # A single sign-on gets the way back as a parameter.
             is_login = parts.query not in ("", urlsplit(url).query)
             page = Page("login" if is_login else "works", f"a redirect to {parts.hostname}", other_host=parts.hostname)
-            return page._replace(login="other" if is_login else None)
+            return page._replace(login="other" if is_login else None, status=status)
         url, form = target, None
     return Page("broken", f"redirects without an end, the last one to {urlsplit(url).path}")

@@ -24,6 +24,8 @@ Words = list[Any]
 PREFIX = re.compile(rb"/?[A-Za-z][A-Za-z_.-]{0,31}[:/]")
 # What stands for NULL and for an empty text. Cells.swift knows its checksum.
 EMPTY = b"\0"
+# Three more letters make the mark that the visit types into one form.
+MARK = b"zqdrill"
 # Around a change, a table with more cells is large.
 MOST_CELLS = 200_000
 # MariaDB's reader puts `=` before each value.
@@ -31,6 +33,13 @@ DECIMAL = re.compile(rb"=?-?\d+\.\d+")
 MOMENT = re.compile(
     rb"(=?(?:\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d)[ \d:]*?)(?: 00:00:00(?!\.0*[1-9]))?(?:(\.\d*[1-9])0*|\.0+)?(?:\+00)?"
 )
+
+
+def noting_marks(place: Place, rows: Iterable[bytes]) -> Iterator[bytes]:
+    for row in rows:
+        if MARK in row:
+            place.survey.setdefault("marks", []).extend(map(bytes.decode, re.findall(MARK + b"[a-z]{3}", row)))
+        yield row
 
 
 def digest(content: bytes) -> str:
@@ -125,6 +134,7 @@ def checksums(
     `empty` has the ways in which the program prints NULL and an empty text.
     """
     keys: Json = {"count": count}
+    rows = noting_marks(place, rows)
     columns = table.columns if table else ()
     if place.is_for_change and columns:
         keys["columns"] = columns
@@ -173,7 +183,7 @@ def add_keys(place: Place, server: Json, keys: Iterable[tuple[bytes, list[bytes]
         name = f"{prefix[0].decode() if prefix else ''}*{suffix}"
         counts[name] += 1
         if place.take("rows", len(values)):
-            rows[name].extend(zlib.crc32(value, zlib.crc32(key + b"\0")) for value in values)
+            rows[name].extend(zlib.crc32(value, zlib.crc32(key + b"\0")) for value in noting_marks(place, values))
         else:
             only_counted.add(name)
     for name, count in sorted(counts.items()):

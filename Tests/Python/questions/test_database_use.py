@@ -9,7 +9,7 @@ PSQL = f"{test_postgres.BIN}/psql -h 127.0.0.1"
 
 def round_around(machine, script, **more):
     """The answers of the machine about what the script has done between the first and the last step."""
-    request = {"place": "box", "asksForKeys": True, "isBehindLogins": True, "views": {}} | more
+    request = {"place": "box", "asksForKeys": True, "round": "behindLogins", "views": {}} | more
     first = machine.step(request | {"step": "overview"})
     machine.run(script)
     reply = machine.step(request | {"step": "insiders", "views": {"box": first["view"]}})

@@ -169,12 +169,12 @@ struct FakeLab: RunningLab {
     var manualSteps: ManualSteps { ManualSteps(in: sandbox) { _ in } }
     func operatorRoot(isDrilled: Bool) -> OperatorRoot { OperatorRoot(home: sandbox.shared) }
     func services(since seconds: Double, onlyDeaths: Bool) -> [Service] { [] }
-    func chooseQuestions(by survey: LabSurvey, behindLogins: Bool) throws -> (
+    func choose(_ questions: Questionnaire, by survey: LabSurvey) throws -> (
         questions: Questionnaire, answers: Answers
     ) {
         throw NotYet("a fake lab has no clients")
     }
-    func answers(to questions: Questionnaire, healthyFor seconds: Double?) throws -> Answers {
+    func answers(to questions: Questionnaire, since ages: QuestionRequest.Ages?) throws -> Answers {
         throw NotYet("a fake lab has no clients")
     }
     func brokenServices(since seconds: Double) -> [BrokenService] { [] }

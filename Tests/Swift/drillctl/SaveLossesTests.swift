@@ -26,7 +26,9 @@ struct SaveLossesTests {
         let reply = #"{"answers": [\#(answer)], "unasked": [], "chosen": "", "view": ""}"#
         let ways = try WaysIn(JSONDecoder().decode(QuestionRequest.Reply.self, from: Data(reply.utf8)))
         losses.beginSave(with: nil)
-        return losses.judge(ClusterState(mounts: LabSurvey(items: [item]), ways: ways), version: version)
+        return losses.judge(
+            ClusterState(mounts: LabSurvey(items: [item]), ways: ways, apps: AppsInUse(Answers())),
+            version: version)
     }
 
     @Test mutating func `a loss counts through further edits, until a save without a change accepts it`()

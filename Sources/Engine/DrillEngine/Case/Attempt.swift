@@ -48,6 +48,9 @@ struct Attempt: Sendable {
             if record.mayBeExcusedByRestart(verdict) { try await TryPlainRestart().run(in: lab, &record) }
             try await TryRemakingFiles().run(in: lab, &record)
             try await AskQuietRuns().run(in: lab, &record)
+            if Ruling.verdict(on: record).result == .unproven {
+                try await AskBaseAgain().run(in: lab, &record)
+            }
         } catch {
             // All sandboxes are closed when the run is interrupted. An error during that time says nothing about the lab.
             let reportedError: any Error = OpenSandboxes.areClosing ? CancellationError() : error

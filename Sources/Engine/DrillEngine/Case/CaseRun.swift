@@ -57,7 +57,7 @@ public actor CaseRun {
         try await run(
             ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
             Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain(),
-            LogInAfterRecovery())
+            VisitAfterRecovery())
     }
 
     /// Runs all phases of a case.

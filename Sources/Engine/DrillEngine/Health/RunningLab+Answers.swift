@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import DrillLab
 import Machines
@@ -16,12 +17,17 @@ extension RunningLab {
         untilLike expected: Specification, healthyFor seconds: Double? = nil,
         isAwaited: (AnswerDifference) -> Bool = { _ in true }
     ) async throws -> Answers {
-        let deadline = ContinuousClock.now + .seconds(30) * sandbox.provider.slowdown
+        let began = ContinuousClock.now
+        let deadline = began + .seconds(30) * sandbox.provider.slowdown
         var isFirstTry = true
         while true {
-            let latestAnswers = try await answers(to: expected.questions, healthyFor: seconds)
+            let asked = began.duration(to: .now).seconds
+            let latestAnswers = try await answers(
+                to: expected.questions, since: seconds.map { .init(healthy: $0 + asked, asked: asked) })
             let comparison = AnswerComparison(of: latestAnswers, with: expected.answers)
-            let lostAnswers = comparison.differences.filter { $0.weight == .lost && isAwaited($0) }
+            let lostAnswers = comparison.differences.filter {
+                $0.weight == .lost && $0.answer.kind != .error && isAwaited($0)
+            }
             let isIncomplete = !lostAnswers.isEmpty || !comparison.unasked.isEmpty
             // A service that does not answer at all may still be starting, so it gets time until the deadline.
             let hasSilentService = lostAnswers.contains { $0.answer.outcome == .silent }

@@ -18,8 +18,8 @@ package struct Ask: Phase {
     /// Whether `base` has the questions behind the logins, which must be the last thing that a case does to its lab.
     private var isBehindLogins = false
 
-    package init(behindLogins base: Result<Specification, Objection>) {
-        self.base = base
+    init(behindLogins base: Specification) {
+        self.base = .success(base)
         isBehindLogins = true
     }
 
@@ -49,10 +49,8 @@ package struct Ask: Phase {
             var answersRecord = record[keyPath: part] ?? AnswersRecord(base: base.answers)
             let shouldWaitFor = ruleForWaiting(comparedWith: base, record)
             let began = lab.now
-            if answersRecord.rounds.isEmpty {
-                lab.say(
-                    "asking what \(isBehindLogins ? "users who log in" : "clients") get after \(record.subject)"
-                )
+            if answersRecord.rounds.isEmpty, !isBehindLogins {
+                lab.say("asking what clients get after \(record.subject)")
             }
             let answers = try await system.answers(
                 untilLike: base, healthyFor: began - healthySince, isAwaited: shouldWaitFor)
@@ -105,31 +103,14 @@ struct AskAfterRecovery: Phase {
     }
 }
 
-/// Checks that the manifest's `logins` still work after a recovery, and that the pages behind them do.
-struct LogInAfterRecovery: Phase {
-    let cause = Verdict.Cause.answers
-
-    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let quietRuns = lab.quietRuns, quietRuns.hasLogins else { return }
-        // Another round would judge the data that a link has changed.
-        guard lab.round != .first else { return }
-        guard record.surveysData else {
-            return record.draft.noteOnce(
-                "The `logins` were not tried, since a real backup has other passwords.")
-        }
-        let base = try await Result.catchingAsUnproven {
-            try await quietRuns.specificationBehindLogins(in: .beside, say: lab.say)
-        }
-        try await Ask(behindLogins: base).run(in: lab, &record)
-    }
-}
-
-extension Result<Specification, Objection> {
-    /// Runs `ask`, which sends client requests to the unchanged lab, and returns the requests with their answers.
+extension Result where Failure == Objection {
+    /// Runs `ask`, which sends client requests to the unchanged lab, and returns its result.
     ///
     /// An error becomes `.failure`, so that the other checks can go on.
-    package static func catchingAsUnproven(_ ask: () async throws -> Specification) async throws -> Self {
-        do { return .success(try await ask()) } catch  where !Task.isCancelled {
+    package static func catchingAsUnproven(_ ask: () async throws -> Success) async throws -> Self {
+        do { return .success(try await ask()) } catch let objection as Objection {
+            return .failure(objection)
+        } catch  where !Task.isCancelled {
             return .failure(.unproven(.answers, "the healthy lab could not be asked: \(error)"))
         }
     }

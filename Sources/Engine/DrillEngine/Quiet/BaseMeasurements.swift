@@ -6,6 +6,6 @@ package struct BaseMeasurements: Sendable {
     package let plainRuns: [QuietRun]
     package let saved: Result<SavedData, Objection>
     package let specification: Result<Specification, Objection>
-    /// Nil if the manifest has no `logins`.
-    package let behindLogins: Result<Specification, Objection>?
+    /// Nil if the lab has nothing to visit.
+    package let visit: Result<BaseVisit?, Objection>
 }

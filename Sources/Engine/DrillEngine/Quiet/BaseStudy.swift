@@ -11,7 +11,7 @@ package struct BaseStudy: Sendable {
         var quietRuns: [QuietRun]?
         var savedByJobs: SavedData?
         var answers: Specification?
-        var behindLogins: Result<Specification, Objection>?
+        var visit: Result<BaseVisit?, Objection>?
     }
 
     package let quietRuns: QuietRuns
@@ -42,13 +42,13 @@ package struct BaseStudy: Sendable {
             return try await quietRuns.specification(in: place, say: say)
         }
         let saved = try await savedData(known.savedByJobs, in: place)
-        if quietRuns.hasLogins, known.behindLogins == nil {
-            known.behindLogins = try await .catchingAsUnproven {
-                try await quietRuns.specificationBehindLogins(in: place, say: say)
-            }
+        let visit = try await Result<BaseVisit?, Objection>.catchingAsUnproven {
+            // The questions report why the base could not be asked.
+            guard case .success(let pages) = answers else { return nil }
+            if let visit = known.visit { return try visit.get() }
+            return try await quietRuns.visit(beginningWith: pages.answers, in: place, say: say)
         }
-        return BaseMeasurements(
-            plainRuns: plainRuns, saved: saved, specification: answers, behindLogins: known.behindLogins)
+        return BaseMeasurements(plainRuns: plainRuns, saved: saved, specification: answers, visit: visit)
     }
 
     /// Starts a sandbox of the base, and tries to take all the measurements of `known` in that one sandbox.
@@ -97,11 +97,10 @@ package struct BaseStudy: Sendable {
             known.savedByJobs = try await lab.runJobs(in: baseLab)
         }
 
-        // 6. Log in. A link behind a login may delete anything, so this comes last.
-        if !hasBootFailed, quietRuns.hasLogins {
-            known.behindLogins = try await .catchingAsUnproven {
-                try await quietRuns.askBehindLogins(baseLab)
-            }
+        // 6. Visit the apps. That may change any data, so it comes last.
+        guard !hasBootFailed else { return }
+        known.visit = try await .catchingAsUnproven {
+            try await quietRuns.visit(baseLab, beginningWith: answers.answers)
         }
     }
 

@@ -25,12 +25,12 @@ package struct Specification: Codable, Sendable {
     private(set) var mayBeChance = false
 
     /// Chooses the questions for a healthy lab, asks them twice, and keeps the answers that were the same both times.
-    package init(of system: any RunningLab, surveyedAs survey: LabSurvey, behindLogins: Bool = false)
-        async throws
-    {
+    package init(
+        of system: any RunningLab, surveyedAs survey: LabSurvey, round: QuestionRequest.Round = .clients
+    ) async throws {
         // The probes run first, because their connections show which ports are in use.
         _ = try await system.becomesHealthy(within: .seconds(120) * system.sandbox.provider.slowdown)
-        let firstRound = try await system.chooseQuestions(by: survey, behindLogins: behindLogins)
+        let firstRound = try await system.choose(Questionnaire(round, for: survey), by: survey)
         try firstRound.answers.requireLogins()
         questions = firstRound.questions
         answers = BaseAnswers(firstRound.answers)
@@ -87,46 +87,20 @@ extension QuietRuns {
         return specification
     }
 
-    /// Whether the manifest has `logins`.
-    var hasLogins: Bool { !logins.isEmpty }
-
-    private var logins: [ProfileManifest.Login] { maker?.profile.manifest.logins ?? [] }
-
-    /// The same for the pages behind the logins, whose links may change any data.
-    func specificationBehindLogins(in place: Place, say: @Sendable (String) -> Void) async throws
-        -> Specification
-    {
-        if let cached = await cachedSpecification(behindLogins: true) { return cached }
-        guard let lab = maker else { throw NotYet("the lab has no checkpoint") }
-        say("asking the healthy lab what its users get after their logins")
-        return try await ScratchSandbox.with(lab.restore(in: place), of: lab.profile, askBehindLogins)
-    }
-
-    /// Nothing may be measured in this sandbox afterwards.
-    func askBehindLogins(_ scratch: ScratchSandbox) async throws -> Specification {
-        let specification = try await Specification(
-            of: scratch.system, surveyedAs: scratch.survey(), behindLogins: true)
-        await keep(specification)
-        return specification
-    }
-
-    func cachedSpecification(behindLogins: Bool = false) async -> Specification? {
-        let data = try? await cache.data(
-            kind: Self.kindOfAnswers, key: keyOfAnswers(behindLogins: behindLogins))
+    func cachedSpecification() async -> Specification? {
+        let data = try? await cache.data(kind: Self.kindOfAnswers, key: keyOfAnswers())
         return data.flatMap { try? JSONDecoder().decode(Specification.self, from: $0) }
     }
 
     func keep(_ specification: Specification) async {
         guard !specification.mayBeChance else { return }
         try? await cache.store(
-            JSONEncoder().encode(specification), kind: Self.kindOfAnswers,
-            key: keyOfAnswers(behindLogins: specification.questions.isBehindLogins))
+            JSONEncoder().encode(specification), kind: Self.kindOfAnswers, key: keyOfAnswers())
     }
 
-    private func keyOfAnswers(behindLogins: Bool) throws -> CacheKey {
+    func keyOfAnswers() throws -> CacheKey {
         var key = try lab.key(of: plainPlan)
         for (name, source) in QuestionRequest.modules { key.add("question \(name)", string: source) }
-        if behindLogins { key.add("logins", string: "\(logins.map { [$0.url, $0.user, $0.password] })") }
         return key
     }
 
@@ -143,6 +117,8 @@ extension QuietRuns {
             _ = try await system.settledSurvey(withData: false, after: before)
             try await specification.confirm(in: system)
         }
+        // The visit follows each time, and the cache spares it a sandbox. If it fails here, it fails there with its reason.
+        _ = try? await visit(scratch, beginningWith: specification.answers)
         try Task.checkCancellation()
         return (specification, before, after)
     }

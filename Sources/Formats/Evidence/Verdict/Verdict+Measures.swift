@@ -12,10 +12,13 @@ extension Verdict {
         return "\(lost) of \(ledger.acknowledged)\(gone)\(unread)"
     }
 
+    /// What a change that has passed has tried of the apps.
+    var visitOfChange: String? { result == .passed ? visit.map { "visited: \($0.words)" } : nil }
+
     /// The outage and the lost writes of a change, as far as they were measured; nil if neither was.
     var measuresOfChange: String? {
         let outage = longestOutage.flatMap { $0 == "not measured" ? nil : "longest outage: \($0)" }
-        let parts = [outage, lostWrites.map { "writes lost: \($0)" }].compactMap(\.self)
+        let parts = [outage, lostWrites.map { "the drill's own writes lost: \($0)" }].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: "; ")
     }
 }

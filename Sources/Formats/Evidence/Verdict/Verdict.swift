@@ -112,6 +112,8 @@ package struct Verdict: Codable, Sendable, Equatable {
     @Indirect package var survey: Survey?
     /// What an applied change has done; absent in other verdicts.
     @Indirect package var change: ChangeReport?
+    /// What was tried of the apps; absent if the lab was not asked, and before 2.0.0.
+    @Indirect package var visit: Visit?
     /// True if the lab has no store, so that no loss was measured; absent otherwise.
     package var hasNoStore: Bool?
     /// What the drill ran in.

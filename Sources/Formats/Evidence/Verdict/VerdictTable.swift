@@ -65,7 +65,8 @@ extension VerdictList {
     private static func heading(of verdict: Verdict, color: Bool) -> [String] {
         let found = Diagnosis(verdict)
         let result = color ? verdict.result.rawValue.painted(verdict.result.color) : verdict.result.rawValue
-        let details = (found?.details ?? []) + [verdict.measuresOfChange].compactMap(\.self)
+        let details =
+            (found?.details ?? []) + [verdict.visitOfChange, verdict.measuresOfChange].compactMap(\.self)
         return [result + ": \(name(verdict)): \(found?.headline ?? verdict.reason)".withoutControls]
             + details.map { "  \($0)".withoutControls }
     }

@@ -181,6 +181,7 @@ private struct DifferentAnswer: CaseFinding {
     let aspect = Verdict.Cause.answers
     var subject: String { difference.answer.label }
     var isHarmless: Bool { !difference.isFailure }
+    var isCertain: Bool { difference.weight != .unsure }
     func entries(among declared: Declarations) -> [String] { difference.entries(among: declared) }
 
     private var kind: Answer.Kind { difference.answer.kind }
@@ -189,7 +190,8 @@ private struct DifferentAnswer: CaseFinding {
 
     /// The survey already lists ports that open or close, and an error in a log is only a symptom.
     var listedAs: Verdict.ChangeReport.Effect.Kind? {
-        difference.isFailure ? .lost : [.port, .error].contains(kind) ? nil : .changed
+        !isCertain
+            ? .notSeen : difference.isFailure ? .lost : [.port, .error].contains(kind) ? nil : .changed
     }
 
     /// Many answers that differ in the same way share one warning, so that they do not crowd out other warnings.

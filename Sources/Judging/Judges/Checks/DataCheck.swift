@@ -23,7 +23,8 @@ struct DataCheck: Check {
     /// Damage from the reboot is left out, because `BootCheck` reports it.
     var findings: [any CaseFinding] {
         let concerns = judged.isChange ? judged.summary?.concerns ?? [] : first.concerns
-        return first.findings + judged.laterFindings.filter { !$0.isAfterBoot } + concerns
+        return first.findings + judged.laterFindings.filter { !$0.isAfterBoot }
+            + (judged.summary?.requiredColumns ?? []) + concerns
     }
 
     func report(in verdict: inout Verdict) {

@@ -47,7 +47,7 @@ struct RefusalCheck: Check {
     /// So a job is not blamed here, since the base is asked before its jobs have run.
     var findings: [any CaseFinding] {
         let record = judged.record
-        let asked = [record.answers, record.logins].compactMap(\.self)
+        let asked = [record.answers, record.logins, record.visit?.forms].compactMap(\.self)
         let whileAsked = asked.flatMap(\.rounds).flatMap(\.answers.refusals).map {
             Refusal(place: $0.place, message: $0.message, statement: $0.statement)
         }

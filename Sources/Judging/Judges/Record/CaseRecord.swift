@@ -75,6 +75,7 @@ package struct CaseRecord: Codable, Sendable {
     @Indirect package var answers: AnswersRecord?
     /// The answers behind the manifest's `logins`, which are asked once, after the last survey.
     @Indirect package var logins: AnswersRecord?
+    @Indirect package var visit: VisitRecord?
     /// The machines that were restarted after the recovery, and came up healthy.
     package var rebooted: [String]?
     package var host = HostRecord()

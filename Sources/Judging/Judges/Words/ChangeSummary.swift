@@ -78,7 +78,9 @@ struct ChangeSummary {
     }
 
     var effects: [Verdict.ChangeReport.Effect] {
+        // Other probes, such as that of Argo CD, fail during each rolling update.
         let failedProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }
+            .filter { record.change?.clientProbes?.contains($0.key) != false }
         let ofProbes = failedProbes.map { probe, total in
             // A page or a port is judged by its longest outage, which the table shows too.
             let seconds = record.change?.outages?[probe].map { $0.upperBound - $0.lowerBound } ?? total
@@ -123,20 +125,24 @@ struct ChangeSummary {
     /// The harmless findings about the data.
     var concerns: [Concern] { warnings.map { Concern(aspect: .survey, subject: "the data", warning: $0) } }
 
+    var requiredColumns: [RequiredColumn] {
+        harmless.newlyRequiredColumns.map {
+            RequiredColumn(subject: $0, isHarmless: record.change?.images != nil || harmless.mayAlterCode)
+        }
+    }
+
     private var warnings: [String] {
         let toleratedLosses = Effect.all(.lost, of: comparisons[0].tolerated).map { loss in
             "This is taken for a migration's own version or for the data of an `emptyDir`: \(loss.what): \(loss.detail)."
         }
-        let requiredColumns = harmless.newlyRequiredColumns.map { column in
-            "`\(column)` is now required and has no default. Each insert that leaves it out will fail."
-        }
+
         let migratedEmptyTables = emptyTables.compactMap(\.warning)
         let newTimes = harmless.columnsWithNewTimes.map { column in
             "In the rows that came back with new ids, `\(column)` now has the time of the change."
         }
 
         let fewerReplicas = record.survey?.readings.first?.after.warningsOfFewerReplicas(than: before) ?? []
-        return toleratedLosses + requiredColumns + newTimes + migratedEmptyTables
+        return toleratedLosses + newTimes + migratedEmptyTables
             + forgottenFolders + fewerReplicas
     }
 

@@ -89,6 +89,14 @@ package struct HarmlessEffects {
         }
     }
 
+    /// Whether the change has touched more than databases, so that an app may have new code.
+    ///
+    /// A new file, such as a migration, is no code of an app unless something was restarted.
+    package var mayAlterCode: Bool {
+        first.hasRestarted(by: last)
+            || each.contains { $0.item.server == nil && !($0.kind == .added && $0.item.kind.isInFolder) }
+    }
+
     /// The labels of the columns in which rows that were inserted again have got the time of the change.
     package var columnsWithNewTimes: [String] {
         kept.renumbered.flatMap { table in table.newTimes.sorted().map { table.old.label(of: .column($0)) } }

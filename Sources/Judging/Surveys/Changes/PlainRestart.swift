@@ -12,8 +12,11 @@ package struct PlainRestart: Sendable {
     /// The commands in their order; empty if the change has restarted nothing.
     package let commands: [Command]
 
-    /// - Parameter usersOfImages: What uses an image that the change has replaced, such as `Deployment shop/shop`.
-    package init(from before: LabSurvey, to after: LabSurvey, usersOfImages: [String]) {
+    /// - Parameters:
+    ///   - usersOfImages: What uses an image that the change has replaced, such as `Deployment shop/shop`.
+    ///   - renewed: Further Deployments to restart, such as `shop/shop`.
+    package init(from before: LabSurvey, to after: LabSurvey, usersOfImages: [String], renewed: [String] = [])
+    {
         let laterByID = after.itemsByID
         func restarts(of kind: LabSurvey.Kind, by program: String, seenIn key: String) -> [Command] {
             let restarted = before.items(kind).filter { old in
@@ -25,7 +28,8 @@ package struct PlainRestart: Sendable {
                 Command(machine: machine, words: [program, "restart"] + items.map(\.name))
             }
         }
-        let workloads = Self.workloads(from: before, to: after, usersOfImages: usersOfImages)
+        let workloads = Self.workloads(
+            from: before, to: after, usersOfImages: usersOfImages + renewed.map { "Deployment \($0)" })
         commands =
             restarts(of: .unit, by: "systemctl", seenIn: "start")
             + restarts(of: .container, by: "docker", seenIn: "pid")

@@ -90,17 +90,13 @@ package protocol RunningLab: SystemUnderTest {
     /// Returns the most memory that each container of a pod has needed so far, in bytes, by ``Service/workload``.
     func memoryPeaks() async throws -> [String: Double]
 
-    /// Chooses questions from a survey of the healthy lab, and returns them with the lab's answers.
-    ///
-    /// - Parameter behindLogins: Whether to ask only for what lies behind the manifest's `logins`.
-    func chooseQuestions(by survey: LabSurvey, behindLogins: Bool) async throws -> (
+    /// Chooses the questions of a round in the healthy lab, and returns them with the lab's answers.
+    func choose(_ questions: Questionnaire, by survey: LabSurvey) async throws -> (
         questions: Questionnaire, answers: Answers
     )
     /// Sends the given requests (questions) to the lab, and returns its answers.
     ///
-    /// The answers include the errors that the lab's services have logged.
-    ///
-    /// - Parameter seconds: How long the lab has been healthy. Errors that were logged before that time are ignored.
-    ///   With nil, all logged errors count.
-    func answers(to questions: Questionnaire, healthyFor seconds: Double?) async throws -> Answers
+    /// The answers include the errors that the lab's services have logged since it became healthy. Without `ages`, all
+    /// logged errors count.
+    func answers(to questions: Questionnaire, since ages: QuestionRequest.Ages?) async throws -> Answers
 }

@@ -1,25 +1,26 @@
 package import DrillManifest
 import Foundation
-import Machines
+package import Machines
 import Provisioning
 package import Questions
 import StrictYAML
 import Surveys
 
 extension SandboxedLab {
-    func chooseQuestions(by survey: LabSurvey, behindLogins: Bool) async throws -> (
+    func choose(_ questions: Questionnaire, by survey: LabSurvey) async throws -> (
         questions: Questionnaire, answers: Answers
     ) {
         var request = commonRequest
         request.files = try ServiceFile.all(in: survey, besides: InstalledFiles(in: sandbox).atBuild())
-        var questions = Questionnaire(for: survey, isBehindLogins: behindLogins)
+        var questions = questions
         let answers = try await ask(&questions, by: request)
         return (questions, answers)
     }
 
-    func answers(to questions: Questionnaire, healthyFor seconds: Double?) async throws -> Answers {
+    func answers(to questions: Questionnaire, since ages: QuestionRequest.Ages?) async throws -> Answers {
         var request = commonRequest
-        request.secondsHealthy = seconds
+        request.secondsHealthy = ages?.healthy
+        request.secondsAsked = ages?.asked
         var questions = questions
         return try await ask(&questions, by: request)
     }
@@ -29,15 +30,14 @@ extension SandboxedLab {
         let machines = try await sandbox.runningMachines()
         var common = common
         common.logins = questions.logins
-        common.isBehindLogins = questions.isBehindLogins
+        common.round = questions.round
+        common.pagesWithForms = questions.pagesWithForms
         var answers = Answers()
-        for step in [
-            QuestionRequest.Step.overview, questions.isBehindLogins ? .sessions : .clients, .insiders,
-        ] {
+        for step in questions.round.steps {
             let requests = (step.isOnMachines ? machines : [Testbed.outside]).map { place in
                 var request = common
                 if !step.isOnMachines { request.tables = questions.tables }
-                if step == .sessions { request.accounts = accounts }
+                if !step.isOnMachines, step != .clients { request.accounts = accounts }
                 request.step = step
                 request.place = place
                 request.chosen = questions[step, place]
@@ -114,6 +114,10 @@ extension Testbed {
 }
 
 extension Profile {
+    /// Asks for the pages behind the logins, and for the programs of the containers; no form is sent.
+    package func appsInUse(in sandbox: Sandbox) async throws -> AppsInUse {
+        AppsInUse(try await system(in: sandbox).answers(to: Questionnaire(.watch), since: nil))
+    }
     /// The addresses at which the sites of the probes ask for a login.
     ///
     /// - Parameter run: Runs a command with an input on the operator's side of a running lab, and returns its output.
