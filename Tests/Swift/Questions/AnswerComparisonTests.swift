@@ -167,8 +167,8 @@ struct AnswerComparisonTests {
         #expect(base.summary == "1 port" && base.knownOnlyByPort == ["nginx on web (80)"])
     }
 
-    @Test func `an error warns if it is new and repeated`() {
-        #expect(differences([], [answer(.error)]).map(\.weight) == [.warning])
+    @Test func `an error fails if it is new and repeated`() {
+        #expect(differences([], [answer(.error)]).map(\.weight) == [.lost])
         #expect(differences([], [answer(.error, matters: false)]).isEmpty)
         #expect(differences([answer(.error, matters: false)], [answer(.error)]).isEmpty)
     }

@@ -89,7 +89,7 @@ private struct LostSession: VisitFinding {
     var detail: String? {
         "no longer works after the change"
             + (isCertain
-                ? ", although it outlives a restart. Does the app have another secret key" + "?" : "")
+                ? ", although it outlives a restart. Does the app have another secret key?" : "")
     }
 }
 

@@ -24,8 +24,7 @@ books-copied-away:
   {lab: books, change: copied-away, result: failed,
    says: ["table invoices"]}
 books-no-new-invoice:
-  {lab: books, change: no-new-invoice, result: passed,
-   warns: ["invoices.currency"]}
+  {lab: books, change: no-new-invoice, result: failed, says: ["invoices.currency", "the app is unchanged"]}
 post-larger-letters:
   {lab: post, change: larger-letters, result: passed}
 post-mail-refused:
