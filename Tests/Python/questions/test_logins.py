@@ -30,7 +30,7 @@ class Site(http.server.BaseHTTPRequestHandler):
         session = (self.headers["Cookie"] or "").partition("session=")[2][:64]
         if os.path.exists("basic"):
             if self.headers["Authorization"] != "Basic " + base64.b64encode(b"ann:r&ght word").decode():
-                return self.answer("", 401, ("WWW-Authenticate", "Basic realm=office"))
+                return self.answer("", 401, *[("WWW-Authenticate", "Basic realm=office")] * (not os.path.exists("mute")))
         elif self.path == "/leave":
             sessions.discard(session)
             return self.answer("Bye")
@@ -88,6 +88,15 @@ def test_a_lost_session_is_begun_again_and_links_that_act_are_not_kept(site):
     pages = {name: one["outcome"] for name, one in behind_login(site).items() if one["kind"] == "page"}
     assert 30 < len(pages) <= 40 and set(pages.values()) == {"works"}
     assert not [name for name in pages if "/leave" in name or "/pay" in name]
+
+
+def test_an_app_may_take_the_basic_login_without_asking_for_it(site):
+    site.run("touch /srv/app/basic /srv/app/mute")
+    assert behind_login(site)[LOGIN]["outcome"] == "works"
+
+
+def test_a_stranger_sees_no_data_of_a_page_that_shows_its_login_with_status_200(site):
+    assert behind_login(site)["page http://box/invoices as ann"]["privacy"]["data"] == {"all": 25, "seen": 0}
 
 
 def test_the_name_of_the_user_is_no_data(site):

@@ -92,6 +92,13 @@ struct ChangedAppsTests {
         #expect(try await apps(of: "charts-ok-config", inBoth: { $0.containers?.append(pod) }) == nil)
     }
 
+    @Test(arguments: [("release-ok-page", ["links/links-backup"]), ("release-ok-column", [])])
+    func `a release needs no reboot, and with a migration it needs each job`(name: String, leftOut: [String]) async throws {
+        let found = try #require(try await apps(of: name, users: ["Deployment shop/shop"]))
+        let base = try #require(try await ReplayTests.record(name).change?.savedBefore)
+        #expect(found.deployments == ["shop/shop"] && found.unaffectedJobs(in: base).map(\.name) == leftOut)
+    }
+
     @Test func `a survey with a gap leaves nothing out`() async throws {
         #expect(try await apps(after: { $0.unread.append(.timeout(of: "units", in: "pi1")) }) == nil)
     }

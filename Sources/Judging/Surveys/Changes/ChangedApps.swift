@@ -6,6 +6,8 @@ package struct ChangedApps: Codable, Sendable, Equatable {
     package let namespaces: [String]
     /// The Deployments whose pods may start differently, as `NAMESPACE/NAME`.
     package let deployments: [String]
+    /// Whether a migration has run too. No boot depends on its tables, but any job may read them.
+    private let hasMigrated: Bool?
 
     /// Returns nil if the change reaches further, or has removed something.
     ///
@@ -15,7 +17,9 @@ package struct ChangedApps: Codable, Sendable, Equatable {
         let cluster = Cluster(before: effects.first.kubernetesFields, after: effects.last)
         var namespaces: Set<String> = []
         var deployments: Set<String> = []
-        for effect in effects.each {
+        let all = effects.each
+        hasMigrated = all.contains(where: \.isOfMigration) ? true : nil
+        for effect in all where !effect.isOfMigration {
             guard effect.kind != .removed, let object = NamespacedObject(effect.item),
                 cluster.isOfAnApp(object.namespace), let affected = cluster.deployments(affectedBy: object)
             else { return nil }
@@ -49,6 +53,7 @@ package struct ChangedApps: Codable, Sendable, Equatable {
 
     /// Returns the CronJobs of other apps that were seen to save nothing but their own app's data, or that of a machine.
     package func unaffectedJobs(in base: SavedData) -> [SavedData.Job] {
+        guard hasMigrated == nil else { return [] }
         var jobs = base.jobs.filter { job in
             let namespace = String(job.name.prefix { $0 != "/" })
             let saved = base.parts.filter { $0.jobs.contains(job.id) }.flatMap(\.saved)
@@ -64,6 +69,10 @@ package struct ChangedApps: Codable, Sendable, Equatable {
         }
         return jobs
     }
+}
+
+extension Effect {
+    fileprivate var isOfMigration: Bool { kind != .removed && item.within.hasPrefix("database ") }
 }
 
 extension SavedData {
