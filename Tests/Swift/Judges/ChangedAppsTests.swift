@@ -93,7 +93,9 @@ struct ChangedAppsTests {
     }
 
     @Test(arguments: [("release-ok-page", ["links/links-backup"]), ("release-ok-column", [])])
-    func `a release needs no reboot, and with a migration it needs each job`(name: String, leftOut: [String]) async throws {
+    func `a release needs no reboot, and with a migration it needs each job`(name: String, leftOut: [String])
+        async throws
+    {
         let found = try #require(try await apps(of: name, users: ["Deployment shop/shop"]))
         let base = try #require(try await ReplayTests.record(name).change?.savedBefore)
         #expect(found.deployments == ["shop/shop"] && found.unaffectedJobs(in: base).map(\.name) == leftOut)
