@@ -45,7 +45,7 @@ class PageForm:
         buttons = element.xpath(BUTTONS)
         # An editor may have a button that deletes before the one that saves.
         harmless = [one for one in buttons if not web.DESTROYS.search(" ".join([*one.values(), one.text_content()]))]
-        self.button: Any = next(iter(harmless + buttons), {})
+        self.button = dict((harmless + buttons)[0].attrib) if buttons else {}
         target = self.button.get("formaction") or element.get("action")
         self.action = web.normal(urljoin(base, target.strip()) if target else page.url)
         self.destroys = bool(buttons and not harmless) or bool(web.DESTROYS.search(self.action.split("/", 3)[3]))

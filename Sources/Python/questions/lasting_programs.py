@@ -5,6 +5,7 @@ import itertools
 import os
 import re
 import time
+from collections import defaultdict
 
 import daemons
 from asking import Asking
@@ -35,17 +36,25 @@ def age_of(process: Process) -> float:
 def command_of(process: Process) -> str:
     """Its first words, without folders and versions. The value of an option could be a password, and is left out."""
     program, *words = process.read("cmdline").replace("\0", " ").split() or [process.program]
-    arguments = itertools.takewhile(lambda word: not word.startswith("-"), [word for word in words if word != "-m"])
-    names = (os.path.basename(word).rstrip("0123456789.:") for word in [program, *arguments])
+    arguments = list(itertools.takewhile(lambda word: word[0] != "-", [word for word in words if word != "-m"]))
+    # An interpreter's options come before its script.
+    files = [
+        word for word in words if os.path.isfile(f"/proc/{process.pid}/{'root' if word[0] == '/' else 'cwd'}/{word}")
+    ]
+    names = (os.path.basename(word).rstrip("0123456789.:") for word in [program, *(arguments or files[:1])])
     return " ".join(list(itertools.takewhile(PLAIN_WORD.fullmatch, names))[:3]) or process.program
 
 
 def programs_of(service: Service) -> dict[Process, str]:
+    """Two programs with the same first words get a number, unless they differ only in digits, as in a pool."""
     found = {}
-    for process in service.processes:
+    lines: dict[str, dict[str, int]] = defaultdict(dict)
+    for process in sorted(service.processes, key=lambda process: process.pid):
         with contextlib.suppress(OSError):
             if not int(fields_of(process)[6]) & FORKED_WITHOUT_EXEC and process.program != "sleep":
-                found[process] = command_of(process)
+                alike = lines[command := command_of(process)]
+                number = alike.setdefault(re.sub(r"\d+", "", process.read("cmdline")), len(alike) + 1)
+                found[process] = command if number == 1 else f"{command} ({number})"
     return found
 
 

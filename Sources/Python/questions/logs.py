@@ -23,7 +23,7 @@ DATE = re.compile(r"\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|A
 QUOTED_WORD = re.compile(r"""['"][A-Za-z_][A-Za-z_.-]{0,30}['"]""")
 # What the resolvers and kernels say in a sandbox, through any language.
 UNREACHED = re.compile(
-    r"(?i)name resolution|name or service not known|no such host|resolve host|unknownhost|getaddrinfo|ENOTFOUND"
+    r"(?i)name resolution|name or service not known|no such host|resolve host|unknownhost|getaddrinfo|\bENOTFOUND"
     r"|EAI_AGAIN|server misbehaving|network is unreachable|ENETUNREACH"
 )
 HOST = re.compile(r"""(?:://|lookup |host[=: ]+|getaddrinfo \w* ?|for |tcp )['"]?([a-z0-9-]+(?:\.[a-z0-9-]+)+)""")

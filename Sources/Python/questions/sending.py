@@ -27,7 +27,8 @@ def mark_of(number: int) -> str:
 def likeness(form: PageForm, url: str, old: Json) -> float:
     """Above 1 if this may be a form of the base, which can have got other fields, another page or another address."""
     names, old_names = set(form.names), set(old["fields"])
-    of_fields = len(names & old_names) / len(names | old_names) if old_names else 0.5 * (not names)
+    kept = len(names & old_names)
+    of_fields = (kept / len(old_names) + kept / len(names | old_names)) / 2 if old_names else 0.5 * (not names)
     if not of_fields and not (old_names and names):
         return 0
     has_same_action = 1 if form.action == old["action"] else 0.9 * (shape(form.action) == shape(old["action"]))

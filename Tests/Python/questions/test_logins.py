@@ -30,7 +30,8 @@ class Site(http.server.BaseHTTPRequestHandler):
         session = (self.headers["Cookie"] or "").partition("session=")[2][:64]
         if os.path.exists("basic"):
             if self.headers["Authorization"] != "Basic " + base64.b64encode(b"ann:r&ght word").decode():
-                return self.answer("", 401, *[("WWW-Authenticate", "Basic realm=office")] * (not os.path.exists("mute")))
+                asking = [] if os.path.exists("mute") else [("WWW-Authenticate", "Basic realm=office")]
+                return self.answer("", 401, *asking)
         elif self.path == "/leave":
             sessions.discard(session)
             return self.answer("Bye")
