@@ -2,6 +2,7 @@
 
 import re
 import secrets
+from collections.abc import Iterator
 from typing import Any
 from urllib.parse import urlencode, urljoin
 
@@ -59,19 +60,19 @@ class PageForm:
     def of_kind(self, *kinds: str) -> list[Any]:
         return [field for field in self.fields if kind_of(field) in kinds]
 
-    def markable(self, mark: str, user: str) -> Any:
-        """The first field that can take the mark. The user's own name must stay, or his next login would fail."""
+    def markable(self, mark: str, user: str) -> Iterator[Any]:
+        """The fields that can take the mark. The user's own name must stay, or his next login would fail."""
         for field in self.of_kind("text", "textarea", "email", "url"):
             old, most = field.value or "", field.get("maxlength", "")
             has_room = not most.isdigit() or len(old) + len(mark) <= int(most)
-            if has_room and "{}" in fitting(field) and (not old.strip() or (old != user and PROSE.fullmatch(old))):
-                return field
-        return None
+            is_text = field.tag == "textarea" or not old.strip() or (old != user and PROSE.fullmatch(old))
+            if has_room and is_text and "{}" in fitting(field):
+                yield field
 
     def fill(self, mark: str, user: str, is_thorough: bool) -> None:
-        """Adds the mark to one field, and fills the empty ones: those that are required, or else all of them."""
-        if (marked := self.markable(mark, user)) is not None:
-            marked.value = (marked.value or "").strip() + fitting(marked).format(mark)
+        """Marks the first field and fills the empty ones that are required, or else marks and fills all of them."""
+        for field in list(self.markable(mark, user))[: None if is_thorough else 1]:
+            field.value = (field.value or "").strip() + fitting(field).format(mark)
         for field in self.fields:
             kind, is_required = kind_of(field), field.get("required") is not None
             if field.name in {name for name, value in self.element.form_values() if value}:

@@ -56,7 +56,7 @@ class Sender:
         """A long form may change the settings of the app, and a button may undo what was stored. So these come last."""
         found: dict[tuple[str, ...], Json] = {}
         for url, form in self.forms_on(urls):
-            has_text = form.markable(mark_of(0), self.visitor.user) is not None
+            has_text = bool(list(form.markable(mark_of(0), self.visitor.user)))
             one = {"page": url, "action": form.action, "fields": form.names, "hasText": has_text}
             found.setdefault((shape(form.action), *form.names), one)
         ordered = sorted(found.values(), key=lambda one: len(one["fields"]))
