@@ -15,6 +15,8 @@ from web import Page
 SECONDS_OF_A_SITE = 40
 # A text belongs to the frame of a site if this share of its pages has it.
 SHARE_OF_FRAME = 0.8
+# Dialogs have no menu. So words that this share of the pages has say nothing about one of them.
+SHARE_OF_MENUS = 0.25
 # A later round needs the fields of a page up to here, and none of its text.
 KEPT_FIELDS = Page._fields.index("shows") + 1
 
@@ -26,11 +28,11 @@ def is_still_closed(page: Page, earlier: Page | None) -> bool:
     return page.has_login_form or page.target == earlier.target != ""
 
 
-def frame_of(pages: dict[str, Page]) -> set[str]:
+def frame_of(pages: dict[str, Page], share: float, least: int) -> set[str]:
     """The texts of a site's menus and footers."""
     whole = {page.url: page.texts for page in pages.values() if page.is_html and page.outcome == "works" and page.links}
     counts = Counter(text for texts in whole.values() for text in texts)
-    return {text for text, count in counts.items() if count >= max(2, SHARE_OF_FRAME * len(whole))}
+    return {text for text, count in counts.items() if count >= max(least, share * len(whole))}
 
 
 class Site:
@@ -63,12 +65,13 @@ class Site:
             return pages
         return crawl.repeat(list(self.earlier) or entrances, self.asking.chosen.get(f"explored {self.topic}", []))
 
-    def privacy(self, url: str, page: Page, frame: set[str]) -> Json | None:
+    def privacy(self, url: str, page: Page, frame: set[str], menus: set[str]) -> Json | None:
         """How much of its own text a page behind a login also shows to a stranger."""
         if not (self.user and page.outcome == "works"):
             return None
         own = {text for text in page.texts - frame if re.search(r"\w{3}", text) and not self.name_of_user.search(text)}
         data = {text for text in own if self.values.in_texts([text]).keys() & page.shows.keys()}
+        own -= menus
         other = web.get(self.asking, self.machine, url)
         seen = other.texts if other.url == page.url else frozenset()
         # A form for a login has words too.
@@ -81,8 +84,8 @@ class Site:
             self.topic,
             lambda: [(url, page._replace(links=())[:KEPT_FIELDS]) for url, page in pages.items()],
         )
-        frame = frame_of(pages)
-        privacy = dict(zip(pages, in_parallel(lambda url: self.privacy(url, pages[url], frame), pages, 3), strict=True))
+        frame, menus = frame_of(pages, SHARE_OF_FRAME, least=2), frame_of(pages, SHARE_OF_MENUS, least=4)
+        privacy = dict(in_parallel(lambda url: (url, self.privacy(url, pages[url], frame, menus)), pages, 3))
         # An error page may link to itself.
         linked = {link for page in pages.values() if page.outcome in ("works", "login") for link in page.links}
         for url, page in pages.items():
