@@ -13,16 +13,19 @@ extension Answer {
         /// Those of them with a value of a table.
         let data: Texts
 
-        /// The texts of which a stranger now sees at least half, although `base` has hidden them; nil if there are none.
+        /// The texts that a stranger now sees, although `base` has hidden them; nil if he sees too few of them.
         ///
         /// A public page may have a few words for its user, so words count only if nearly all of them were hidden.
+        /// An open page still lacks the buttons of its user, so a quarter of its words is enough.
         func opened(since base: Privacy) -> Texts? {
             if base.data.hidden > 0, data.all > 0 {
                 let isOpen = data.hidden * 2 <= base.data.hidden && data.seen > base.data.seen
                 return isOpen ? data : nil
             }
             let wasClosed = base.words.all > 0 && base.words.seen * 5 <= base.words.all
-            return wasClosed && words.seen > 0 && words.seen >= words.hidden ? words : nil
+            let gained = words.seen - base.words.seen
+            let isMuch = words.seen >= words.hidden || (gained >= 3 && gained * 4 >= words.all)
+            return wasClosed && gained > 0 && isMuch ? words : nil
         }
     }
 

@@ -115,6 +115,10 @@ struct PrivacyTests {
         return page
     }
 
+    @Test func `an open page may lack the buttons of its user`() {
+        #expect(weights([page(data: 0, strangerSees: 0)], [page(data: 0, strangerSees: 4)]) == [.opened])
+    }
+
     @Test(arguments: [0, 8])
     func `a page is open if a stranger newly sees its text, with any status`(data: Int) {
         #expect(
