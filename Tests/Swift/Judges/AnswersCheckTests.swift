@@ -20,7 +20,8 @@ struct AnswersCheckTests {
         let entries = try await replay(name).reason.matches(of: /--may-differ '(.*?)'/).map { String($0.1) }
         let found = try await replay(name) { $0.rules?.mayDiffer = entries }
         #expect(found.result == .passed, "\(found.reason)")
-        #expect(found.change?.count(of: .declared) == entries.count)
+        // One entry for a log allows all its errors.
+        #expect(found.change?.count(of: .declared) ?? 0 >= entries.count)
         #expect(found.notes?.contains { $0.contains("matched nothing") } != true)
     }
 
@@ -38,12 +39,11 @@ struct AnswersCheckTests {
     }
 
     @Test(arguments: [("cluster-policy-wide", false), ("post-mail-refused", true)], [0, 1])
-    func `one round warns of errors only if their service has none in the base`(
-        recording: (name: String, warns: Bool), leftOut: Int
+    func `one round shows new errors only if their service has none in the base`(
+        recording: (name: String, isShown: Bool), leftOut: Int
     ) async throws {
-        let warnings =
-            try await replay(recording.name) { $0.answers?.rounds.remove(at: leftOut) }.warnings ?? []
-        #expect(warnings.contains { $0.contains("new error") } == recording.warns)
+        let found = try await replay(recording.name) { $0.answers?.rounds.remove(at: leftOut) }
+        #expect(found.reason.contains("new error") == recording.isShown)
     }
 
     @Test(arguments: [("household-no-udp", "home", true), ("books-both-renamed", "office", false)])
