@@ -60,7 +60,7 @@ struct StoringProbes: Codable, Sendable {
     private let tables: [String]
     private let allTables: Set<String>
 
-    /// Something else may add rows too. So a table counts only if it gains the same number with each run.
+    /// Something else may add rows too, so a table counts only if it gains the same number with each run.
     init?(_ names: Set<String>, in system: any RunningLab, surveyedAs first: LabSurvey) async throws {
         allTables = first.idsOfUserData
         guard !names.isEmpty, !allTables.isEmpty else { return nil }

@@ -6,7 +6,7 @@ package struct ChangedApps: Codable, Sendable, Equatable {
     package let namespaces: [String]
     /// The Deployments whose pods may start differently, as `NAMESPACE/NAME`.
     package let deployments: [String]
-    /// Whether a migration has run too. No boot depends on its tables, but any job may read them.
+    /// Whether a migration has run too; no boot depends on its tables, but any job may read them.
     private let hasMigrated: Bool?
 
     /// Returns nil if the change reaches further, or has removed something.
