@@ -17,3 +17,8 @@ pings-other-secret-key:
   {lab: pings, change: other-secret-key, result: failed, says: ["session at http://box/login as admin no longer works"]}
 pings-ok-redesign: {lab: pings, change: ok-redesign, result: passed}
 pings-ok-calls-home: {lab: pings, change: ok-calls-home, result: passed, warns: ["a host outside the sandbox"]}
+pings-restored: {lab: pings, drill: Restore, result: passed}
+pings-restored-cannot-save:
+  {lab: pings, drill: Restore, result: failed, says: ["/name (name) as admin"],
+   edits: {"- name: dropped": "- name: dropped\n        mayDiffer: ['box: file /opt/app/web.py']"},
+   rewrites: {"ON_ERROR_STOP=1'": "ON_ERROR_STOP=1'\nssh box 'sudo sed -i s/UPDATE/UPDATES/ /opt/app/web.py; sudo docker restart pings'"}}
