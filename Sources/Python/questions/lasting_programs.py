@@ -10,7 +10,7 @@ from collections import defaultdict
 import daemons
 from asking import Asking
 from daemons import Service
-from place import KUBERNETES
+from place import KUBERNETES, POD_UID
 from processes import Process
 
 # docs/reference/changes.md states these. A program that has begun in a healthy lab may have been started again.
@@ -45,11 +45,20 @@ def command_of(process: Process) -> str:
     return " ".join(list(itertools.takewhile(PLAIN_WORD.fullmatch, names))[:3]) or process.program
 
 
+def of_newest_pod(service: Service) -> list[Process]:
+    """A pod of the release before may still be ending."""
+    pods: dict[str, list[Process]] = defaultdict(list)
+    for process in filter(age_of, service.processes):
+        with contextlib.suppress(OSError):
+            pods["".join(POD_UID.findall(process.read("mountinfo"))[:1])].append(process)
+    return min(pods.values(), key=lambda processes: max(map(age_of, processes)), default=[])
+
+
 def programs_of(service: Service) -> dict[Process, str]:
     """Two programs with the same first words get a number, unless they differ only in digits, as in a pool."""
     found = {}
     lines: dict[str, dict[str, int]] = defaultdict(dict)
-    for process in sorted(service.processes, key=lambda process: process.pid):
+    for process in sorted(of_newest_pod(service), key=lambda process: process.pid):
         with contextlib.suppress(OSError):
             if not int(fields_of(process)[6]) & FORKED_WITHOUT_EXEC and process.program != "sleep":
                 alike = lines[command := command_of(process)]

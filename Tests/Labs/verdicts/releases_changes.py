@@ -32,6 +32,11 @@ CHANGES = {
     "breaks-other-job": [(SHOP + "Dockerfile", "ENV PATH", "RUN rm /bin/sqlite3\nENV PATH")],
     "with-hook": [(SHOP + "chart/templates/migrate.yaml", None, HOOK)],
     "hook-fails": [(SHOP + "app/forbidden", None, "this release cannot be migrated\n")],
+    "with-worker": [
+        (SHOP + "app/worker", None, "while true; do sleep 1; done\n"),
+        (SHOP + "app/start", "exec httpd", "while true; do sh /worker || sleep 1; done &\nexec httpd"),
+    ],
+    "worker-dies": [(SHOP + "app/worker", "while true", "exit 1\nwhile true")],
     "ok-page": [PAGE],
     "ok-new-tag": [PAGE, (SHOP + "chart/values.yaml", "shop:1", "shop:2")],
     "ok-column": [migration("alter table orders add column if not exists note text;")],

@@ -59,7 +59,8 @@ def test_a_release_is_taken_back_to_the_old_image(releases):
 
 
 @pytest.mark.lab(minutes=3)
-def test_watch_builds_each_save(releases, tmp_path):
+def test_watch_builds_each_save_and_sees_a_dying_worker(releases, tmp_path):
+    make("with-worker", releases)
     command = releases.start("watch", DRILL_RUNS=str(releases.place / "runs"))
     try:
         output = Output.of(command, tmp_path / "log")
@@ -68,6 +69,8 @@ def test_watch_builds_each_save(releases, tmp_path):
         assert "healthy in" in output.result()
         page = ["shell", "--", "curl", "-s", "https://shop.acme.test/sundays.html"]
         assert "Open on Sundays" in releases.run_once(*page, DRILL_RUNS=str(releases.place / "runs"))
+        make("worker-dies", releases)
+        assert re.search("UNHEALTHY.*sh worker .*keeps dying", output.result())
         make("does-not-build", releases)
         assert re.search("NOT APPLIED.*Dockerfile:6: .*syntax error", output.result())
     finally:
