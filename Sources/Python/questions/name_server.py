@@ -32,7 +32,7 @@ def query(asking: Asking, port: Port, name: str, kind: str, transport: str = "UD
             found = reply(asking, port, name, kind, transport)
         except OSError as error:
             return elsewhere if step else ("silent", in_words(error))
-        records = {one.rdtype.name: one[0] for one in found.answer}
+        records = {dns.rdatatype.to_text(one.rdtype): one[0] for one in found.answer}
         code, alias = found.rcode(), records.get("CNAME")
         if kind in records:
             return "works", "a record"
