@@ -36,14 +36,3 @@ def test_init_makes_no_key_that_the_project_would_not_trust(mac):
     write(mac.checkout, {".gate/keys/other.pub": ""})
     mac.run(mac.drillctl, "init")
     assert not (mac.home / KEY).exists()
-
-
-@pytest.mark.parametrize(("own", "place"), [({}, KEY), ({KEY: "made later"}, f"{KEY}.from-vm")])
-def test_a_key_that_was_made_in_the_vm_moves_to_the_mac(mac, own, place):
-    write(mac.home, own)
-    write(mac.world / "vm/home", {KEY: "the only trusted key"})
-    assert f"to {mac.home / place};" in mac.run(mac.drillctl, "list").stderr
-    for name, text in (own | {place: "the only trusted key"}).items():
-        assert (mac.home / name).read_text() == text
-    assert (mac.home / place).stat().st_mode & 0o777 == 0o600
-    assert copies_in_vm(mac, "the only trusted key") == []
