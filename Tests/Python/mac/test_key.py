@@ -1,6 +1,5 @@
 """The signing key is made and kept on the Mac."""
 
-import pytest
 from cryptography.hazmat.primitives.serialization import load_pem_private_key, load_pem_public_key
 from simulated_mac import write
 
