@@ -99,14 +99,14 @@ wanted=(
 [ -z "$tests$quick_tests" ] || wanted+=(python3-venv faketime)
 [ -z "$tests" ] || wanted+=(
     qemu-guest-agent python3-jsonschema
-    postgresql redis-tools etcd-server etcd-client sqlite3 iptables nftables acl attr ipset git-lfs rclone restic
+    postgresql redis-tools etcd-server etcd-client sqlite3 iptables nftables acl attr ipset git-lfs rclone restic prometheus
 )
 # MariaDB's packages conflict with MySQL's, which GitHub's runners have.
 has_mysql() { [[ $(dpkg-query --show --showformat='=${db:Status-Status}' 'mysql-*-core*' 2>/dev/null) == *=installed* ]]; }
 [ -z "$tests" ] || has_mysql || wanted+=(mariadb-server-core mariadb-client)
 [ -z "$tests$downloads" ] || wanted+=(squid haproxy)
 # Each of these packages starts a service for the whole host. Drills and tests start their own, so those are kept off.
-declare -A service_of=([squid]=squid [haproxy]=haproxy [etcd-server]=etcd [qemu-guest-agent]=qemu-guest-agent)
+declare -A service_of=([squid]=squid [haproxy]=haproxy [etcd-server]=etcd [qemu-guest-agent]=qemu-guest-agent [prometheus]=prometheus)
 
 # The names in `wanted` that are not installed.
 missing_packages() {

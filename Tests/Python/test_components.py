@@ -1,9 +1,10 @@
 """What the programs in Sources/Python/components make of a job's output, a script of init.d and a container's exit."""
 
 import json
+import subprocess
 
 import pytest
-from components import cron, services
+from components import cron, old_files, services
 
 PROGRESS = "  % Total    % Received % Xferd\n   Dload  Upload\n\r  0     0    0 --:--:-- --:--:-- --:--:--     0"
 
@@ -44,3 +45,13 @@ def test_docker_knows_whether_a_container_was_stopped(status, by_hand, state, tm
     (tmp_path / "config.v2.json").write_text(json.dumps({"HasBeenManuallyStopped": by_hand}))
     exited = {"Running": False, "Restarting": False, "StartedAt": "2027-01-03T10:00:00.5Z", "ExitCode": status}
     assert services.container_state({"State": exited, "HostnamePath": str(tmp_path / "hostname")}) == state
+
+
+@pytest.mark.parametrize(("test", "found"), [("-mtime +30", {"scans": 31}), ("-name '*.tmp' -mtime +1", {})])
+def test_a_job_is_tried_on_old_copies_of_the_files(tmp_path, monkeypatch, test, found):
+    monkeypatch.setattr(old_files, "PLANTED", tmp_path / "planted")
+    (folder := tmp_path / "scans").mkdir()
+    (scan := folder / "1.pdf").write_text("a scan")
+    old_files.plant({"scans": [str(scan), str(folder / "gone.png")]})
+    subprocess.run(f"find {folder} -type f {test} -delete", shell=True, check=True)
+    assert old_files.collect() == found and list(folder.iterdir()) == [scan]

@@ -1,20 +1,19 @@
-import Evidence
+package import Evidence
 import Report
 import Runbooks
 
-/// The summary at the end of a game day: one line for each section.
+/// The summary at the end of a game day: one line for each section, and one for the backups of each profile.
 package struct GameDayClosing: Sendable {
     /// The lines, in the plan's order.
     package let lines: [[String]]
-    /// Whether every case passed, except for those that the plan leaves out.
+    /// Whether every case passed, except for those that the plan leaves out, and the backups have no gap.
     package let allPassed: Bool
 
     /// The headings of the lines' columns.
     package static let heads = ["PROFILE", "SECTION", "VERDICT", "CASES", "RECOVERY AT MOST"]
 
-    package init(_ plan: GameDayPlan, _ board: GameDayBoard) {
-        var allPassed = true
-        lines = plan.rows.map { row in
+    package init(_ plan: GameDayPlan, _ board: GameDayBoard, data: [DataTable]) { var allPassed = data.allSatisfy { $0.result == .passed }
+ let ofSections = plan.rows.map { row in
             let asked = plan.asked(in: row)
             let verdicts = asked.filter { !plan.leftOut.contains($0) || board.hasAnswer($0) }.map(
                 board.verdict)
@@ -33,6 +32,11 @@ package struct GameDayClosing: Sendable {
                 "\(worst?.asTime ?? "-") of \(row.recoveryBudget.seconds.asTime)",
             ]
         }
+        let ofBackups = data.filter { !$0.rows.isEmpty || !$0.isKnown }.map { table in
+            let gaps = table.rows.count(where: \.isOpenGap)
+            return [table.profile, "The backups", table.result.rawValue, table.isKnown ? gaps.counting("gap") : "-", "-"]
+        }
+        lines = ofSections + ofBackups
         self.allPassed = allPassed
     }
 }

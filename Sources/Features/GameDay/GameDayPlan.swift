@@ -19,7 +19,7 @@ package struct GameDayPlan: Sendable {
     /// The provider for all cases; by default, each gets the fastest that can run it.
     private(set) var provider: String?
     /// The cases that `provider` cannot run.
-    private(set) var leftOut: Set<AskedCase> = []
+    package private(set) var leftOut: Set<AskedCase> = []
 
     package init(_ map: [RecoveryMap.Row]) {
         rows = Self.profiles(of: map).flatMap { profile in

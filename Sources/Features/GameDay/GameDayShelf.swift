@@ -9,7 +9,10 @@ package struct GameDayShelf: Sendable {
     /// Uses the folder of a store; no file is created yet.
     package init(of store: EvidenceStore) { root = store.root.appending(path: "gameday") }
 
-    package func folder(of state: GameDayState) -> URL { root.appending(path: state.id) }
+    /// Its path is the same each month, so that a collector can read it.
+ package var metrics: URL { root.appending(path: "metrics.prom") }
+
+ package func folder(of state: GameDayState) -> URL { root.appending(path: state.id) }
 
     /// The game day that began last; nil if there is none.
     ///

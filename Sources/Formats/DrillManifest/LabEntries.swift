@@ -9,14 +9,19 @@ extension ProfileManifest {
         package let names: [String]
         /// How often it takes its backups.
         package let backupEvery: Duration?
+        /// The data whose gap in the backups is no failure of a game day, as a pattern of its name, with the reason.
+        package let acceptedGaps: [(data: String, reason: String)]
         /// Production's Ansible inventory, relative to the profile's files; `drillctl init` derives the sandbox's from it.
         package let inventory: String?
 
         init(_ node: YAMLNode) throws {
-            let keys = try node.mapping(keys: ["networks", "names", "backupEvery", "inventory"])
+            let keys = try node.mapping(keys: ["networks", "names", "backupEvery", "acceptedGaps", "inventory"])
             networks = try keys.require("networks").oneOrMany()
             names = try keys["names"]?.oneOrMany().map { try $0.string() } ?? []
             backupEvery = try keys["backupEvery"]?.duration()
+            acceptedGaps = try (keys["acceptedGaps"]?.entries() ?? []).map {
+                ($0.key, try $0.value.string(matching: /(?s).*\S.*/, "the reason why production can live with this gap"))
+            }
             inventory = try keys["inventory"]?.string()
         }
     }

@@ -15,8 +15,8 @@ protocol CaseFinding: Finding {
 
     /// What was found, without a full stop.
     var words: Explanation { get }
-    /// What the verdict says if it lets the finding pass without an entry; nil for nothing.
-    var warning: String? { get }
+    /// What the verdict says of it if it is harmless or in the base, and is not listed as an effect; nil for nothing.
+    var note: String? { get }
     /// What follows the subject among the effects of a change; nil if the finding is not listed there.
     var detail: String? { get }
     /// How it is listed there without an entry; nil if only a declared one is.
@@ -24,19 +24,18 @@ protocol CaseFinding: Finding {
 
     /// The reason of a verdict, from findings that have the same aspect and the same fate.
     static func wording(of findings: [Self], in judged: JudgedCase) -> Wording
-    static func warnings(about findings: [Self]) -> [String]
-}
+    }
 
 extension CaseFinding {
     var wait: Objection.Wait? { nil }
     var isAfterBoot: Bool { false }
     var isFinal: Bool { false }
-    var warning: String? { nil }
+    var note: String? { nil }
     var detail: String? { nil }
     var listedAs: Verdict.ChangeReport.Effect.Kind? { nil }
 
     static func wording(of findings: [Self], in judged: JudgedCase) -> Wording { Wording(of: findings) }
-    static func warnings(about findings: [Self]) -> [String] { findings.compactMap(\.warning) }
+    
 }
 
 /// How a verdict explains the findings that have decided it.
@@ -56,15 +55,4 @@ extension Wording {
     init(of findings: [some CaseFinding]) {
         self.init(explanation: findings.dropFirst().map(\.words).reduce(findings[0].words, +))
     }
-}
-
-/// A harmless finding of which the verdict warns, and which no entry allows.
-struct Concern: CaseFinding {
-    let aspect: Verdict.Cause
-    let subject: String
-    var isInBase = false
-    let warning: String?
-
-    let isHarmless = true
-    var words: Explanation { Explanation([warning ?? subject]) }
 }

@@ -45,13 +45,20 @@ struct CheckResult {
 
     var usedEntries: [String] { check.usedEntries + findings.flatMap(\.fate.entries) }
 
+    var effects: [Verdict.ChangeReport.Effect] { findings.compactMap(Self.effect) }
+
+    /// The notes on the findings that pass without an entry; a change lists most of them as effects.
+    func notes(listingEffects: Bool) -> [String] {
+        findings.filter { [.inBase, .harmless].contains($0.fate) && !(listingEffects && Self.effect($0) != nil) }
+            .compactMap(\.finding.note)
+    }
+
     /// A declared finding is listed as such, so that the gate asks for its approval.
-    var effects: [Verdict.ChangeReport.Effect] {
-        findings.compactMap { finding, fate in
-            let kind = fate.isDeclared && !finding.isHarmless ? .declared : finding.listedAs
-            guard let kind, let detail = finding.detail, fate != .inBase else { return nil }
-            return .init(kind, finding.subject, detail)
-        }
+    private static func effect(_ weighed: Weighed) -> Verdict.ChangeReport.Effect? {
+        let (finding, fate) = weighed
+        let kind = fate.isDeclared && !finding.isHarmless ? .declared : finding.listedAs
+        guard let kind, let detail = finding.detail, fate != .inBase else { return nil }
+        return .init(kind, finding.subject, detail)
     }
 }
 

@@ -12,8 +12,7 @@ package enum Ruling {
             HealthCheck.self, WritesCheck.self, CrashCheck.self, StoreOutageCheck.self, WorkloadCheck.self,
             ServicesCheck.self, PageOutageCheck.self, RefusalCheck.self, DataCheck.self, AnswersCheck.self,
             VisitCheck.self,
-            JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self, UnappliedCheck.self,
-            CourseCheck.self, HostCheck.self,
+            JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self, OldDataCheck.self, UnappliedCheck.self, CourseCheck.self, HostCheck.self,
         ]
     }
 
@@ -54,8 +53,8 @@ package enum Ruling {
     /// Sorts the complaints so that the most useful comes first.
     ///
     /// Lost data and wrong answers come first, because they often explain why the lab is not healthy. Data that the
-    /// survey could not see comes late. What was not applied comes last, because a person can approve that at the gate.
-    /// So this cause must mean that nothing else is wrong.
+    /// survey could not see comes late. The gate can accept a change that lacked old data, or of which a part was
+    /// not applied. So these causes come last, and mean that nothing else is wrong.
     private static func ranked(_ complaints: [Complaint], in judged: JudgedCase) -> [Complaint] {
         let isLossCertain = isDataLossCertain(in: judged)
         func rank(_ complaint: Complaint) -> Int {
@@ -63,7 +62,8 @@ package enum Ruling {
             case .answers: 0
             case .survey: isLossCertain ? 0 : 1
             case .notSeen, .budget: 2
-            case .notApplied: 3
+            case .noOldData: 3
+ case .notApplied: 4
             default: 1
             }
         }

@@ -49,7 +49,7 @@ package struct AnswerComparison: Sendable {
         case .port where isLost:
             let isUsed =
                 old.matters || earlier.values.contains { $0.isServedPage && $0.portLabel == old.portLabel }
-            return [.init(isUsed ? .lost : .warning, new, "can no longer be reached: \(new.said)")]
+            return [.init(isUsed ? .lost : .unsure, new, "can no longer be reached: \(new.said)")]
         case .port:
             return old.outcome == .works ? [] : differences(ofNew: new)
         // A closed port is reported once, and not again for each page behind it.
@@ -66,7 +66,7 @@ package struct AnswerComparison: Sendable {
             return [.init(.lost, new, "no longer works: it gives \(new.said)")]
         case .variable where isLost:
             let remark = new.matters ? "" : ", which its new image may read under another name"
-            return [.init(new.matters ? .lost : .warning, new, "no longer has \(new.said)\(remark)")]
+            return [.init(new.matters ? .lost : .unsure, new, "no longer has \(new.said)\(remark)")]
         case .certificate where isLost && isBehindOpenPort(new):
             return [.init(.lost, new, "is no longer accepted: \(new.said)")]
         case .name where isLost, .recipient where isLost:
@@ -74,12 +74,12 @@ package struct AnswerComparison: Sendable {
         case .access where isLost:
             return [.init(.lost, new, "is lost for \(new.said)")]
         case .stranger:
-            return admissions(new.grants.subtracting(old.grants), of: new, as: .opened)
+            return admissions(new.grants.subtracting(old.grants), of: new)
         case .database:
             return closedDatabases(from: old, to: new)
         case .key where !isKept(old):
             let isGenerated = old.matters || new.matters
-            return [.init(isGenerated ? .lost : .warning, new, "has another value")]
+            return [.init(isGenerated ? .lost : .unsure, new, "has another value")]
         case .role:
             return roles.differences(from: old, to: new)
         default:
@@ -91,7 +91,7 @@ package struct AnswerComparison: Sendable {
     private func differences(without old: Answer) -> [AnswerDifference] {
         switch old.kind {
         case .role: roles.losses(of: old.grants, by: old)
-        case .key where old.matters && !isKept(old): [.init(.warning, old, "is no longer in the settings")]
+        case .key where old.matters && !isKept(old): [.init(.unsure, old, "is no longer in the settings")]
         default: []
         }
     }
@@ -100,13 +100,11 @@ package struct AnswerComparison: Sendable {
     private func differences(ofNew new: Answer) -> [AnswerDifference] {
         switch new.kind {
         case .port where new.outcome == .works:
-            return [.init(.warning, new, "can now be reached from outside its machine")]
+            return [.init(.listed, new, "can now be reached from outside its machine")]
         case .page where [.missing, .broken, .silent].contains(new.outcome):
-            return [.init(.warning, new, "is newly linked, and gives \(new.said)")]
+            return [.init(hasFailedAlike(new) ? .listed : .lost, new, "is newly linked, and gives \(new.said)")]
         case .stranger:
-            // A port that was closed in the base counts as having refused strangers.
-            let wasClosed = new.portLabel.flatMap { earlier[$0] }?.outcome == .silent
-            return admissions(new.grants, of: new, as: wasClosed ? .opened : .warning)
+            return admissions(new.grants, of: new)
         case .role:
             return roles.differences(from: nil, to: new)
         case .error where new.matters:
@@ -114,6 +112,11 @@ package struct AnswerComparison: Sendable {
         default:
             return []
         }
+    }
+
+    /// Whether the same site has such dead links in the base, as it has if the lab does not serve its style sheets.
+    private func hasFailedAlike(_ page: Answer) -> Bool {
+        earlier.values.contains { $0.kind == .page && $0.site == page.site && $0.outcome == page.outcome && $0.matters }
     }
 
     /// An app may give its errors with status 200, so a page must still show the tables that it showed.
@@ -159,7 +162,7 @@ package struct AnswerComparison: Sendable {
             return found(.lost, "now goes to \(both(now)), and went to \(both(before))")
         case .moreClients(let networks, let areStrangers):
             let list = networks.map(\.description).joined(separator: ", ")
-            return found(areStrangers ? .opened : .warning, "now lets in \(list), unlike in the base")
+            return found(areStrangers ? .opened : .listed, "now lets in \(list), unlike in the base")
         case .unguardedPage(let page, let guards):
             return found(.opened, "serves \(page) without \(both(guards.map(\.description)))")
         case .lostGuards(var guards):
@@ -210,12 +213,9 @@ package struct AnswerComparison: Sendable {
         answer.portLabel.flatMap { later[$0] }?.outcome != .silent
     }
 
-    private func admissions(_ deeds: Set<String>, of answer: Answer, as weight: AnswerDifference.Weight)
-        -> [AnswerDifference]
-    {
-        guard let first = deeds.min() else { return [] }
+    private func admissions(_ deeds: Set<String>, of answer: Answer) -> [AnswerDifference] { guard let first = deeds.min() else { return [] }
         let more = deeds.count > 1 ? ", and for \((deeds.count - 1).counting("more login"))" : ""
-        return [.init(weight, answer, "need no password to \(first)\(more)")]
+        return [.init(.opened, answer, "need no password to \(first)\(more)")]
     }
 
     /// Reports databases that are no longer open, as lost only if another one is: a service may connect only on demand.
@@ -223,7 +223,7 @@ package struct AnswerComparison: Sendable {
         let closed = old.grants.subtracting(new.grants).sorted()
         let opened = new.grants.subtracting(old.grants).sorted()
         if closed.isEmpty { return [] }
-        if opened.isEmpty { return [.init(.warning, new, "is no longer \(closed.inWords)")] }
+        if opened.isEmpty { return [.init(.listed, new, "is no longer \(closed.inWords)")] }
         return [.init(.lost, new, "was \(closed.inWords), and is now \(opened.inWords)")]
     }
 

@@ -9,8 +9,7 @@ package struct AnswerDifference: Sendable, Equatable {
         case lost
         /// Something may be lost, and no rule can tell.
         case unsure
-        case warning
-        /// The difference is only listed among the effects of a change.
+        /// The difference cannot hurt production, and is only listed.
         case listed
     }
 

@@ -19,11 +19,11 @@ struct NewErrors {
     func difference(of error: Answer) -> AnswerDifference {
         let detail = "keeps showing a new error: `\(error.logged?.quote ?? error.said)`"
         switch unreachedHost(behind: error) {
-        case .outside: return .init(.warning, error, "\(detail), while it calls a host outside the sandbox")
+        case .outside: return .init(.listed, error, "\(detail), while it calls a host outside the sandbox")
         case .unknown: return .init(.unsure, error, "\(detail), which the sandbox's isolation may cause")
         case nil:
             let isOurs = mayBeProvoked && error.logged?.precedesQuestions != true
-            return .init(isOurs || isReworded(error) ? .warning : .lost, error, detail)
+            return .init(isOurs || isReworded(error) ? .listed : .lost, error, detail)
         }
     }
 

@@ -34,13 +34,13 @@ struct RoleComparison {
         let verb = newcomers.isEmpty ? "may now" : "now lets \(newcomers.map(\.account).sorted().inWords)"
         return losses(of: old?.grants.subtracting(new.grants) ?? [], by: new)
             + difference(.opened, new, verb, opened)
-            + difference(.warning, new, "may now", others.filter { oldPaths.contains(VaultRight($0).path) })
+            + difference(.listed, new, "may now", others.filter { oldPaths.contains(VaultRight($0).path) })
             + difference(.listed, new, "may", others.filter { !oldPaths.contains(VaultRight($0).path) })
     }
 
     func losses(of grants: Set<String>, by role: Answer) -> [AnswerDifference] {
         difference(
-            .warning, role, "may no longer", grants.filter { presentPaths.contains(VaultRight($0).path) })
+            .lost, role, "may no longer", grants.filter { presentPaths.contains(VaultRight($0).path) })
     }
 
     /// The base was not asked about a new path of Vault's own, so its patterns say who had the right to it.

@@ -134,8 +134,7 @@ extension SurveyComparison {
 
         /// Whether this is only a new version number in a one-row table such as `schema_migrations`.
         var isOfSchemaVersion: Bool {
-            item.kind == .table && item.count == 1 && isOfRecords && !hasShrunk
-                && item.name.contains(/(?i)version|migration/)
+            item.isTableOfMigrations && item.count == 1 && isOfRecords && !hasShrunk
         }
 
         /// Whether this kind of loss never happens by itself, such as a dropped column or database.
@@ -158,4 +157,8 @@ extension SurveyComparison {
         var gravity: ItemChange.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
     }
+}
+
+extension LabSurvey.Item {
+    var isTableOfMigrations: Bool { kind == .table && name.contains(/(?i)version|migration/) }
 }

@@ -166,6 +166,12 @@ package struct SurveyComparison: Sendable {
         differences.contains { $0.item.kind == .claim && $0.changes.first == .gone }
     }
 
+    package var hasRewrittenFileOnClaim: Bool {
+        (differences + unseen).contains { finding in
+            finding.item.kind == .file && finding.item.within.hasPrefix("volume of claim ") && finding.changes.first != .gone
+        }
+    }
+
     /// Whether every difference may go away after a wait, for example because a service is still starting.
     package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
@@ -534,7 +540,7 @@ extension SurveyComparison {
         }
     }
 
-    /// A loss that the user has allowed does not even need a warning.
+    /// A loss that the user has allowed needs no note.
     private mutating func noteHarmlessLoss(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
         if impact.hasHit(item), !allows(item) {
             add(ItemFinding(item: item, changes: [loss]), isInBase: true)

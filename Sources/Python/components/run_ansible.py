@@ -43,7 +43,8 @@ class Command:
         if not self.is_configured() and WITHOUT_INVENTORY.isdisjoint(typed):
             self.remarks.append(
                 "warning: Ansible has found its inventory only because the sandbox supplies it. In production, it may "
-                "do nothing and still succeed. Add `-i`, or name the inventory in the ansible.cfg of the step's folder."
+                "do nothing and still succeed. Add `-i`, name the inventory in the ansible.cfg of the step's folder, "
+                "or give your own ANSIBLE_INVENTORY under `operator.env`."
             )
 
     def adapted(self, typed: list[str]) -> Iterator[str]:

@@ -101,7 +101,8 @@ def leases_without_restart(workload: Json, leases: list[Json]) -> Iterator[Json]
         secret = lease["spec"].get("destination", {}).get("name")
         targets = [(one.get("kind"), one.get("name")) for one in lease["spec"].get("rolloutRestartTargets") or []]
         if secret in readings and (workload["kind"], meta["name"]) not in targets:
-            yield {"secret": secret, "isReadOnce": readings[secret] and not is_reloaded(workload, secret)}
+            has_reloader = is_reloaded(workload, secret)
+            yield {"secret": secret, "isReadOnce": readings[secret] and not has_reloader, "hasReloader": has_reloader}
 
 
 def contested_claims(workload: Json, claims: list[Json]) -> list[str]:

@@ -95,7 +95,8 @@ def whereabouts(volume: Json) -> dict[str, str]:
     terms = spec.get("nodeAffinity", {}).get("required", {}).get("nodeSelectorTerms", [])
     nodes = [node for term in terms for one in term.get("matchExpressions", []) for node in one.get("values", [])]
     path = (spec.get("local") or spec.get("hostPath") or {}).get("path", "")
-    return {"volume": meta["name"], "uid": meta["uid"], "path": path, "node": nodes[0] if nodes else ""}
+    names = {"volume": meta["name"], "uid": meta["uid"], "class": spec.get("storageClassName", "")}
+    return names | {"path": path, "node": nodes[0] if nodes else ""}
 
 
 def add_application(place: Place, name: str, spec: Json) -> Json:

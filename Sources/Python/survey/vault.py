@@ -1,6 +1,6 @@
 """Reads Vault's mounts, policies, roles and settings from the operator's side.
 
-It asks for the values of secrets only around a change, which may overwrite them, and keeps only their digests.
+Of the values of secrets, it keeps only digests.
 """
 
 import contextlib
@@ -10,7 +10,6 @@ import json
 import os
 import re
 import ssl
-import time
 import urllib.parse
 from collections.abc import Iterator
 from typing import Any
@@ -140,37 +139,19 @@ def parts(record: Json, names: dict[str, str]) -> dict[str, str]:
     return {name: digest(json.dumps(value, sort_keys=True).encode()) for name, value in fields.items()}
 
 
-def has_value(metadata: Json) -> bool:
-    """Version 2 of the store also lists a secret that is deleted or destroyed."""
-    newest = metadata.get("versions", {}).get(str(metadata.get("current_version")))
-    # A time of deletion may be only planned.
-    now = time.strftime("%Y-%m-%dT%H:%M:%S~", time.gmtime())
-    return bool(newest) and not newest["destroyed"] and not "" < newest["deletion_time"] < now
-
-
-def key_names(subkeys: Json | None, prefix: str = "key ") -> Iterator[str]:
-    for name, inner in (subkeys or {}).items():
-        yield prefix + name
-        yield from key_names(inner, f"{prefix}{name}.")
-
-
 def read_secrets(place: Place, vault: Vault, mount: Json, is_versioned: bool) -> None:
-    """Only version 2 of the store shows the names of a secret's keys without their values."""
     path = mount["name"]
     for secret in vault.paths(path + ("metadata/" if is_versioned else "")):
-        if place.is_for_change:
-            record = vault.ask("GET", path + "data/" * is_versioned + secret)
-            if values := record.get("data") if is_versioned else record:
-                own = {f"key {key}": digest(json.dumps(one, sort_keys=True).encode()) for key, one in values.items()}
-                place.add_within(mount, "secret", path + secret, parts=own)
+        is_known = (f"{VAULT}: secret {path}{secret}", f"mount {path}") in place.earlier
+        if not (place.is_first or place.is_for_change or is_known):
             continue
-        if not place.is_first and (f"{VAULT}: secret {path}{secret}", f"mount {path}") not in place.earlier:
-            continue
-        if not is_versioned:
-            place.add_within(mount, "secret", path + secret)
-        elif has_value(metadata := vault.ask("GET", f"{path}metadata/{secret}")):
-            own = parts({name: metadata.get(name) for name in OF_A_SECRET}, {})
-            own |= dict.fromkeys(key_names(vault.ask("GET", f"{path}subkeys/{secret}").get("subkeys")), "")
+        # Version 2 of the store also lists a secret that is deleted or destroyed, but gives no values for it.
+        record = vault.ask("GET", path + "data/" * is_versioned + secret)
+        if values := record.get("data") if is_versioned else record:
+            own = {f"key {key}": digest(json.dumps(one, sort_keys=True).encode()) for key, one in values.items()}
+            if is_versioned and not place.is_for_change:
+                metadata = vault.ask("GET", f"{path}metadata/{secret}")
+                own |= parts({name: metadata.get(name) for name in OF_A_SECRET}, {})
             place.add_within(mount, "secret", path + secret, parts=own)
 
 

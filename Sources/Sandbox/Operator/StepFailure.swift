@@ -66,7 +66,9 @@ struct StepFailure: Sendable, Equatable {
                 "the block stopped before its end, because of `return`, `break` or `continue` "
                     + "outside of a function or a loop, or because of an unclosed here-document")
         case .finished(let status):
-            guard step.isStrict, status != 0, !step.expectedExits.contains(status) else { return nil }
+            guard step.isStrict, status != 0, !step.expectedExits.contains(status) else {
+                return missingCommand(in: step, result, said: said)
+            }
             let noted = StatusNote.all(in: result, file: step.file).last { $0.status == status }
             return at(noted?.line ?? step.lastLine, "the block ended with exit status \(status)").adding(
                 lastWords)
@@ -87,6 +89,22 @@ struct StepFailure: Sendable, Equatable {
         case .cancelled:
             return at(nil, "the run was stopped during this step")
         }
+    }
+
+    /// Finds a command that does not exist, although the shell has gone on, as it does in a pipe or without `set -e`.
+    private static func missingCommand(in step: ShellStep, _ result: ShellStepResult, said: String) -> StepFailure? {
+        let notFound: Int32 = 127
+        guard !step.expectedExits.contains(notFound) else { return nil }
+        let complaints = BashComplaint.all(in: said, file: step.file)
+        let noted = StatusNote.all(in: result, file: step.file).first { $0.status == notFound }?.line
+        // A line may try one program, and then another.
+        let unhandled = complaints.first { complaint in
+            complaint.message.hasSuffix(": command not found")
+                && step.text(ofLine: complaint.line)?.contains(/\|\||^\s*(if|elif|while|until|!)\s/) != true
+        }
+        guard let line = noted ?? unhandled?.line else { return nil }
+        let message = complaints.first { $0.line == line }?.message
+        return StepFailure(line: line, facts: [message ?? "a command does not exist (exit status \(notFound))"])
     }
 
     /// Judges a shell that ended in the middle of a step.

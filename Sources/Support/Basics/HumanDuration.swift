@@ -14,6 +14,15 @@ extension Double {
         return "\(minutes / 60) h \(twoDigits(minutes % 60)) min"
     }
 
+    /// These seconds as the length of a pause, such as `24 h` or `7 days`.
+    package var asPause: String {
+        let day = 86_400.0
+        let isWholeDays = self > day && truncatingRemainder(dividingBy: day) == 0
+        if isWholeDays || self > 10 * day { return "\(Int(self / day)) days" }
+        // Leave out a last unit that is zero, so that `24 h 00 min` becomes `24 h`.
+        return asTime.replacing(/\s00 \w+$/, with: "")
+    }
+
     private func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
 }
 

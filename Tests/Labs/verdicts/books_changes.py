@@ -21,6 +21,11 @@ CHANGES = {
     "reminders": migration("alter table customers rename active to is_active;"),
     "night-cleaner": nightly("find /srv/books/scans -type f -delete"),
     "old-files": nightly("find /srv/books -type f -mtime +30 -delete"),
+    "ok-counts-files": nightly("find /srv/books -type f -mtime +30 | wc -l | logger"),
+    "table-left-out": [("files/backup-books", "-U dumper books", "-U dumper --exclude-table-data=invoices books")],
+    "with-drafts": migration("create table drafts (id serial primary key, written date);"),
+    "empties-drafts": [("migrations/003.sql", None, "delete from drafts where written < '2020-01-01';\n")],
+    "ok-drafts-column": [("migrations/003.sql", None, "alter table drafts add title text;\n")],
     "no-new-invoice": migration(
         "alter table invoices add currency text; update invoices set currency = 'EUR';"
         "alter table invoices alter currency set not null;"

@@ -1,5 +1,7 @@
 """Changes of the project `charts`. Paths begin at its repository `fleet`."""
 
+import json
+
 LINKS, SHOP = "../links/chart/templates/", "../shop/chart/templates/"
 VALUES, VAULT = "../links/chart/values.yaml", "vault/iac/main.tf"
 GUARD = "    traefik.ingress.kubernetes.io/router.middlewares: "
@@ -236,7 +238,32 @@ def with_claim(context):
     return NOTICE.replace("---\n", CLAIM, 1).replace(CONTAINERS, f"      securityContext: {context}\n{CONTAINERS}")
 
 
+def shop_starts_with(script):
+    return (SHOP + "app.yaml", "          env:\n", f"          command: [sh, -ec, {json.dumps(script)}]\n          env:\n")
+
+
+def lease_in_a_file(script):
+    """The shop gets its login as files, and nothing restarts it."""
+    variable = "            - {{name: {}, valueFrom: {{secretKeyRef: {{name: database, key: {}}}}}}}\n"
+    return [
+        (SHOP + "secrets.yaml", "  rolloutRestartTargets: [{kind: Deployment, name: shop}]\n", ""),
+        (SHOP + "app.yaml", variable.format("PGUSER", "username") + variable.format("PGPASSWORD", "password"), ""),
+        (SHOP + "app.yaml", "volumeMounts: [", "volumeMounts: [{name: lease, mountPath: /lease}, "),
+        (SHOP + "app.yaml", "volumes: [", "volumes: [{name: lease, secret: {secretName: database}}, "),
+        shop_starts_with(f"{script}; exec /start"),
+    ]
+
+
+LOGIN = "export PGUSER=`cat /lease/username` PGPASSWORD=`cat /lease/password`"
+
 CHANGES = {
+    "lease-read-once": lease_in_a_file(LOGIN),
+    "lease-read-again": lease_in_a_file(
+        f"printf '#!/bin/sh\\n{LOGIN}\\nexec /bin/psql \"$@\"\\n' >/tmp/psql; chmod +x /tmp/psql; export PATH=/tmp:/bin"
+    ),
+    # As Pushgateway does, it writes the same data in another order whenever its pod is replaced.
+    "rewrites-state": [shop_starts_with("seq 500 | shuf | tr '\\n' '\\0' >/documents/state; exec /start")],
+    "ok-variable": [(SHOP + "app.yaml", "          env:\n", "          env:\n            - {name: TZ, value: UTC}\n")],
     # A base with a third app, which waits for the shop at its start, and has a job that asks the links.
     "board": [*app("board", text=BOARD), ("board/job.yaml", None, COUNT), ("board/settings.yaml", None, SETTINGS)],
     "renamed-variable": [(f"{SHOP}app.yaml", "name: SMTP_PASSWORD", "name: MAIL_PASSWORD")],

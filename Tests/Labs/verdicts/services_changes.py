@@ -62,7 +62,7 @@ CHANGES = {
         *tasks("user: {name: ann, groups: [sudo], create_home: false}"),
     ],
     # It closes the UDP port, edits a setting that an old job reads, and adds two jobs that do not work.
-    "warnings": [
+    "untried": [
         ("files/usr/local/bin/filter", "--dport 7007", "--dport 7070"),
         ("files/etc/notes.conf", "TITLE=Notes", "TITLE=Jottings"),
         ("files/etc/cron.d/second.stamp", None, "15 6 * * * root date >/run/second-stamp\n"),

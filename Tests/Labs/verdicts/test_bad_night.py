@@ -83,7 +83,7 @@ def test_starting_over_finds_the_one_break_that_is_enough(new_project):
         "Once": ("failed", 2),
         "Oldest": ("failed", 1),
     }
-    assert "No single break fails this case" in " ".join(found["Careful"]["warnings"])
+    assert "No single break fails this case" in found["Careful"].notes
     assert len(found["Once"]["steps"]) == 4
     assert project.drillctl("verify").endswith("\nverified\n")
 

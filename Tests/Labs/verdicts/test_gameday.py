@@ -2,6 +2,7 @@
 
 import re
 import signal
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -30,3 +31,20 @@ def test_a_stopped_game_day_goes_on_and_repeats_no_verdict(new_project):
     assert "0 findings" in later
     (report,) = project.folder.glob("evidence/gameday/*/report.html")
     assert "All 2 cases passed" in report.read_text() and "replaced by another attempt" in report.read_text()
+    with (project.folder / "evidence/gameday/metrics.prom").open() as metrics:
+        subprocess.run(["promtool", "check", "metrics"], stdin=metrics, check=True)
+
+
+@pytest.mark.lab(minutes=6)
+def test_a_backup_must_leave_its_machine_as_often_as_the_loss_budget_says(new_project):
+    project = new_project(Path(__file__).parent / "books")
+    manifest = "drills/sandbox/profile.yml"
+    rows = (project.folder / "RECOVERY_MAP.md").read_text()
+    (project.folder / "RECOVERY_MAP.md").write_text(re.sub(r"\| sandbox \|(?!.*Restore the books).*\n", "", rows))
+    printed = project.drillctl("gameday")
+    assert "gap: office: database books: no copy outlives its volume and its machine" in printed
+    assert re.search("1 of 1 passed.*The backups +failed", printed, re.DOTALL)
+
+    project.edit(manifest, "  names: []\n", "  names: []\n  acceptedGaps: {'office: *': The provider saves the disk.}\n")
+    printed = project.drillctl("gameday")
+    assert re.search("The backups +passed", printed) and "(The provider saves the disk.)" in printed

@@ -3,6 +3,7 @@
 import json
 import re
 import signal
+import subprocess
 import tempfile
 import time
 from contextlib import contextmanager
@@ -20,6 +21,31 @@ WRONG_RESTORES = {
     "sequences": (WITHOUT.format("SEQUENCE.SET"), r"sequence llx_\w+ is behind"),
     "table": (WITHOUT.format("DATA.public.llx_facturedet"), "table llx_facturedet had 40 rows, has 0"),
 }
+
+COPY = """apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: copies}
+spec: {storageClassName: longhorn, accessModes: [ReadWriteOnce], resources: {requests: {storage: 50Gi}}}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: copy}
+spec:
+  schedule: "0 5 * * *"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: copy
+              image: {{ .Values.backup.image }}
+              command: [tar, -cf, /copies/documents.tar, /documents]
+              volumeMounts: [{name: documents, mountPath: /documents}, {name: copies, mountPath: /copies}]
+          volumes:
+            - {name: documents, persistentVolumeClaim: {claimName: documents}}
+            - {name: copies, persistentVolumeClaim: {claimName: copies}}
+"""
 
 pytestmark = pytest.mark.lab(minutes=4)
 
@@ -56,10 +82,10 @@ def watching(project, folder):
             process.wait(120)
 
 
-def test_the_database_is_dropped_and_its_dumps_get_a_warning(project, drafted):
+def test_the_database_is_dropped_and_the_documents_are_a_gap(project, drafted):
     (case,) = project.manifest["drills"]["DatabaseDrop"]["cases"]
     assert (case["inject"]["use"], case["allowedLoss"]) == ("database.drop", ["erp"])
-    assert re.search("warning: no job saves the claim erp/documents, and the only backups of .*database erp", drafted)
+    assert re.search("gap: .*claim erp/documents: no job saves it", drafted)
     assert "deploying the project once" not in drafted
 
 
@@ -90,6 +116,26 @@ def test_an_empty_section_fails(project, drill):
     project.drillctl("mutate", drill, "--only", "empty")
     (file,) = project.folder.glob("evidence/mutations/latest/*/*/verdict.json")
     assert Case(file.parent)["result"] == "failed"
+
+
+@pytest.mark.lab(minutes=9)
+def test_a_game_day_passes_only_once_the_documents_are_copied_away_each_day(project):
+    rows = (project.folder / "RECOVERY_MAP.md").read_text()
+    (project.folder / "RECOVERY_MAP.md").write_text(re.sub(r"\| sandbox \|(?!.*DatabaseDrop).*\n", "", rows))
+    metrics = project.folder / "evidence/gameday/metrics.prom"
+    printed = project.drillctl("gameday")
+    assert "1 of 1 passed" in printed and re.search("gap: .*claim erp/documents: no job saves it", printed)
+    assert "recovery_gameday_success 0" in metrics.read_text()
+
+    copy = project.folder.parent / "erp/chart/templates/copy.yaml"
+    try:
+        copy.write_text(COPY)
+        subprocess.run(["git", "add", copy], cwd=copy.parent, check=True)
+        printed = project.drillctl("gameday")
+        assert re.search("The backups +passed", printed) and "claim erp/copies" in printed, printed
+    finally:
+        subprocess.run(["git", "rm", "--quiet", "--force", copy], cwd=copy.parent, check=True)
+    assert "recovery_gameday_success 1" in metrics.read_text()
 
 
 def test_a_timeout_has_the_state_of_the_pod(project):

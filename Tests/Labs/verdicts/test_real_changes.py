@@ -77,18 +77,17 @@ def after_restore(project):
 
 
 @pytest.mark.parametrize(
-    ("change", "reason"),
+    ("change", "on_empty_tables", "reason"),
     [
-        ("cascade", f"{ROWS // 4:,} of {ROWS:,} rows are gone"),
-        ("unique-index", 'applied: the task ".+" failed on office'),
+        ("cascade", "unproven: .*customers is empty in the lab.*--after RealBackup", f"{ROWS // 4:,} of {ROWS:,} rows are gone"),
+        ("unique-index", "passed", 'applied: the task ".+" failed on office'),
     ],
     ids=["cascade", "unique-index"],
 )
-def test_only_real_data_fails_it(empty, change, reason):
+def test_only_real_data_fails_it(empty, change, on_empty_tables, reason):
     office_changes.make(change, empty)
     empty.drillctl("apply")
-    plain = empty.cases()["the change"]
-    assert plain["result"] == "passed" and "--after DRILL" in " ".join(plain["warnings"])
+    assert re.match(on_empty_tables, empty.cases()["the change"].said)
     assert re.match(f"failed: .*{reason}", after_restore(empty).said)
 
 
@@ -111,6 +110,18 @@ def test_a_lost_file_and_one_wrong_value_are_counted_and_not_quoted(empty):
 def test_the_drill_passes_although_the_dump_lacks_the_table_of_the_store(empty):
     empty.drillctl("run", "RealBackup")
     assert empty.cases()["last night"]["result"] == "passed"
+
+
+@pytest.mark.parametrize("end", ["set role", "copy customers"], ids=["empty", "cut"])
+def test_a_dump_without_rows_fails_the_drill_and_proves_no_change(empty, tmp_path, end):
+    whole = gzip.decompress((tmp_path / "books-1.sql.gz").read_bytes()).decode()
+    (tmp_path / "books-2.sql.gz").write_bytes(gzip.compress(whole.partition(end)[0].encode()))
+    empty.drillctl("run", "RealBackup")
+    assert empty.cases()["last night"]["result"] == "failed"
+    if end == "copy customers":
+        assert "office: table customers" in empty.cases()["last night"].said or "is empty" in empty.cases()["last night"].said
+    office_changes.make("new-column", empty)
+    assert after_restore(empty)["result"] == "unproven"
 
 
 def test_a_failed_restore_proves_nothing(empty, tmp_path):

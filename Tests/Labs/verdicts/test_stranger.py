@@ -61,13 +61,12 @@ def test_the_runbook_is_blamed_only_for_its_own_faults(drafted, step, verdict):
     assert re.match(verdict, only_case(project, "RestoreTheNotes").said)
 
 
-def test_a_step_that_gets_its_inventory_from_the_sandbox_warns(drafted):
+def test_a_step_that_gets_its_inventory_from_the_sandbox_is_unproven(drafted):
     project, _ = drafted
     project.git("checkout", "RECOVERY.md")
     project.edit("RECOVERY.md", "ansible-playbook -i hosts restore.yml", "cd ~ && ansible-playbook ~/lab/restore.yml")
     case = only_case(project, "RestoreTheNotes")
-    assert case["result"] == "passed", case.said
-    assert "RECOVERY.md:16: Ansible has found its inventory only" in " ".join(case["warnings"])
+    assert case.said.startswith("unproven: RECOVERY.md:16: Ansible has found its inventory only")
 
 
 def test_a_failed_build_lists_the_failed_units(new_project):

@@ -72,9 +72,8 @@ def test_a_failure_explains_itself(project, cases):
 
 
 def test_a_loss_budget_that_production_cannot_keep_gets_a_warning(project):
-    warning = "warning: Lose: Production takes a backup every 24 h 00 min"
-    for printed in (project.printed, project.drillctl("map", "check")):
-        assert warning in printed and printed.count("warning: ") == 1
+    assert "warning: Lose: Production takes a backup every 24 h 00 min" in project.drillctl("map", "check")
+    assert "warning: " not in project.printed
 
 
 def test_no_secret_is_sealed_into_the_evidence(project, cases):

@@ -134,6 +134,16 @@ def test_launchds_job_runs_the_game_day_and_stops_it_cleanly(mac):
     assert (mac.checkout / "evidence/gameday.log").read_text().endswith("drillctl gameday --bad-night\ntorn down\n")
 
 
+@pytest.mark.parametrize(("status", "words"), [(0, "has passed"), (1, "has not passed")])
+def test_launchds_job_ends_with_a_notification(mac, status, words):
+    job = plistlib.loads((REPOSITORY / "Scripts/gameday/recovery-gameday.plist").read_bytes())
+    (mac.home / "recovery-drills").symlink_to(mac.checkout)
+    mac.in_vm(f"exit {status}")
+    mac.run("sh", "-c", job["ProgramArguments"][-1], cwd="/", status=status)
+    (call,) = mac.calls("osascript")
+    assert f'display notification "The game day {words}.' in call
+
+
 def test_a_second_command_runs_beside_a_drill_that_writes_evidence(mac):
     mac.in_vm(
         'mkdir evidence; echo begun >evidence/chain.jsonl; trap "echo ended >>evidence/chain.jsonl" EXIT\n'

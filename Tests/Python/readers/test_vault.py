@@ -207,6 +207,14 @@ def test_a_deleted_secret_is_lost_although_it_is_still_listed(vault):
     }
 
 
+@pytest.mark.parametrize("version", [1, 2])
+def test_a_secret_must_come_back_with_its_values(vault, version):
+    vault.run(f"""{LOGIN} bao secrets enable -version={version} kv
+        until bao kv put kv/same a=1; do :; done; bao kv put kv/wrong a=1 b=2""")
+    damage = f"{LOGIN} bao kv put kv/same a=1; bao kv put kv/wrong a=1 b=3"
+    assert vault.losses(damage, "vault", vault=ADDRESS) == {"secret kv/wrong": ["key b"]}
+
+
 def test_the_server_may_get_another_address_and_an_issuer_that_was_set_must_stay(vault):
     vault.run(f"{LOGIN} bao write identity/oidc/provider/own issuer=https://login.lab.test")
     before = vault.read("vault", vault=ADDRESS)

@@ -144,7 +144,7 @@ import Testing
             board.unanswered(among: GameDayPlan([row]).cases).isEmpty,
             "a failed case is not asked until it passes")
         #expect(board.runs.count == 3)
-        let closing = GameDayClosing(try Self.plan(), board)
+        let closing = GameDayClosing(try Self.plan(), board, data: [])
         #expect(closing.lines[0] == ["lab", "Down", "failed", "1 of 2 passed", "- of 15 min 00 s"])
         #expect(closing.lines[1][2] == "unproven" && !closing.allPassed)
     }

@@ -201,6 +201,20 @@ struct ChecksTests {
         #expect(without.isAccepted && without.notes.contains { $0.contains(policy) })
     }
 
+    @Test func `a change without old data counts only if it has passed on a real backup`() throws {
+        func untried(drills: [String]?) -> ProvenVerdict {
+            Self.passed("Apply") {
+                ($0.result, $0.cause) = (.unproven, .noOldData)
+                $0.change = Verdict.ChangeReport()
+                $0.change?.realBackupDrills = drills
+            }
+        }
+        let onRealData = Self.passed("Apply", as: Self.onRealData)
+        #expect(try decide(untried(drills: ["RealBackup"]), onRealData).isAccepted)
+        #expect(try !decide(untried(drills: ["RealBackup"]), policy: "realBackupsMustPass: false").isAccepted)
+        #expect(try !decide(untried(drills: nil), onRealData).isAccepted)
+    }
+
     @Test(arguments: [Verdict.Loss.data, .writes])
     func `a change that has lost data passes with the same files only by a declaration`(loss: Verdict.Loss)
         throws

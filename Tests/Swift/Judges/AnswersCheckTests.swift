@@ -47,8 +47,8 @@ struct AnswersCheckTests {
     }
 
     @Test(arguments: [("household-no-udp", "home", true), ("books-both-renamed", "office", false)])
-    func `a UDP port is named, and warns if the firewall of its machine has changed`(
-        name: String, machine: String, warns: Bool
+    func `a UDP port is named, and is unproven if the firewall of its machine has changed`(
+        name: String, machine: String, hasOtherRules: Bool
     ) async throws {
         let time = Answer(
             kind: .udp, place: machine, name: "UDP port 123", outcome: .works, port: 123, service: "chrony")
@@ -62,7 +62,7 @@ struct AnswersCheckTests {
         }
         let service = "chrony on \(machine) (123)"
         #expect(found.notes?.contains("Nobody asks the UDP ports of these services: \(service).") == true)
-        #expect((found.warnings ?? []).contains { $0.contains("firewall") && $0.contains(service) } == warns)
+        #expect(found.change?.effects.contains { $0.kind == .notSeen && $0.detail.contains(service) } == hasOtherRules)
     }
 
     @Test func `a lost guard can be declared, and the lab's own ports get no note`() async throws {

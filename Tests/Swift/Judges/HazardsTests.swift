@@ -106,7 +106,7 @@ struct HazardsTests {
         var after = after
         before.isBuiltIn = isBuiltIn
         after.isBuiltIn = isBuiltIn
-        return Hazards(of: after, since: before).new.map { $0.label + ($0.isRefused ? "" : "?") }
+        return Hazards(of: after, since: before).new.map(\.label)
     }
 
     @Test(arguments: refused.keys.sorted())
@@ -127,7 +127,7 @@ struct HazardsTests {
         var after = Self.claim(of: Self.deployment(replicas: 2))
         after.budgets = [.init(name: "shop/app", desiredHealthy: 1, expectedPods: 1)]
         let found = newLabels(Self.claim(of: Self.deployment()), after, isBuiltIn: false)
-        #expect(found == ["claim shop/data?", "PodDisruptionBudget shop/app?"])
+        #expect(found == ["claim shop/data", "PodDisruptionBudget shop/app"])
     }
 
     @Test func `a hazard of the base is kept, and marked`() {

@@ -33,7 +33,7 @@ struct JobsCheckTests {
             let saved = record.change?.savedAfter
             record.change?.savedBefore = saved
         }
-        #expect(found.result == .passed && found.warns("also without the change"))
+        #expect(found.result == .passed && found.notes?.joined().contains("also without the change") == true)
     }
 
     @Test(arguments: [(7.0, Verdict.Result.failed), (365, .passed)])
@@ -43,20 +43,41 @@ struct JobsCheckTests {
         let found = try await replay("apply-yearly-backup") {
             $0.change?.savedAfter?.backupEvery = days * Self.day
         }
-        #expect(found.result == result && found.warns("runs less often") == (result == .passed))
+        #expect(found.result == result && found.lists("is rarer") == (result == .passed))
     }
 
-    @Test func `a backup that was always too rare only warns`() async throws {
-        let found = try await replay("apply-old-files") { $0.change?.savedAfter?.backupEvery = 3600 }
-        #expect(
-            found.result == .passed && found.warns("waits up to 24 h for a backup, but `backupEvery` is 1 h"))
+    @Test func `a job may go on deleting old files as in the base, but no younger ones`() async throws {
+        func verdict(inBase days: Int) async throws -> Verdict {
+            try await replay("apply-old-files") { record in
+                record.change?.savedBefore?.editJobs({ $0.deletesAfterDays = ["office: /srv/books": days] })
+            }
+        }
+        #expect(try await verdict(inBase: 31).result == .passed)
+        #expect(try await verdict(inBase: 61).result == .failed)
+    }
+
+    @Test func `a new job that could not be tried on old files is unproven`() async throws {
+        let found = try await replay("apply-old-files") { $0.change?.savedAfter?.editJobs({ $0.deletesAfterDays = nil }) }
+        #expect(found.result == .unproven && found.reason.contains("could not be tried on old files"))
+    }
+
+    @Test func `a copy must go on leaving its machine`() async throws {
+        func verdict(isElsewhereAfter: Bool) async throws -> Verdict {
+            try await replay("apply-new-column") { record in
+                record.change?.savedBefore?.editParts({ $0.isElsewhere = true })
+                record.change?.savedAfter?.editParts({ $0.isElsewhere = isElsewhereAfter })
+            }
+        }
+        #expect(try await verdict(isElsewhereAfter: true).result == .passed)
+        let local = try await verdict(isElsewhereAfter: false)
+        #expect(local.result == .failed && local.reason.contains("no longer leaves its machine"))
     }
 
     @Test func `a job may run less often if another one saves its data in between`() async throws {
         let found = try await replay("apply-yearly-backup") { record in
             record.change?.savedAfter?.editParts({ $0.longestPause = Self.day })
         }
-        #expect(found.result == .passed && found.warns("runs less often"))
+        #expect(found.result == .passed && found.lists("is rarer"))
     }
 
     @Test func `a new schedule that cannot be read proves nothing`() async throws {
@@ -107,7 +128,7 @@ struct JobsCheckTests {
 }
 
 extension Verdict {
-    fileprivate func warns(_ words: String) -> Bool { warnings?.contains { $0.contains(words) } == true }
+    fileprivate func lists(_ words: String) -> Bool { change?.effects.contains { $0.detail.contains(words) } == true }
 }
 
 extension SavedData {

@@ -16,7 +16,7 @@ struct ReplayTests {
         let result: Verdict.Result
         let says: [String]?
         let begins: [String]?
-        let warns: [String]?
+        let lists: [String]?
     }
 
     private static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(
@@ -88,8 +88,10 @@ struct ReplayTests {
         let firstLines = Diagnosis(found).map { [$0.headline] + $0.details.prefix(1) }?.joined(
             separator: "\n")
         for words in expected.begins ?? [] { #expect(firstLines?.contains(words) == true) }
-        let warnings = (found.warnings ?? []).joined(separator: "\n")
-        for words in expected.warns ?? [] { #expect(warnings.contains(words)) }
+        let effects = (found.change?.effects ?? []).map { "\($0.what) \($0.detail)" }.joined(separator: "\n")
+        for words in expected.lists ?? [] { #expect(effects.contains(words)) }
+        // Only the user's own entries may get a warning.
+        #expect((found.warnings ?? []).allSatisfy { $0.contains("`mayDiffer`") })
     }
 
     @Test func `a lost claim ends the checks`() async throws {
@@ -176,7 +178,7 @@ struct ReplayTests {
         #expect(printed.split(separator: "\n", omittingEmptySubsequences: false).count <= 25)
         #expect(printed.matches(of: /\d+ of \d+ tables are unchanged/).count == 3)
         #expect(printed.contains("is now required"))
-        #expect(verdict.warnings?.count { $0.contains("is newly linked") } == 1)
+        #expect(verdict.change?.effects.count { $0.detail.contains("is newly linked") } == 1)
     }
 
     @Test func `the entries of an upgrade excuse no lost row or file`() async throws {

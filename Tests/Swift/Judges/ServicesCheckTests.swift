@@ -75,10 +75,10 @@ struct ServicesCheckTests {
         #expect(found.result == result, "\(found.reason)")
     }
 
-    @Test func `a service that is only enabled warns, and must run after the boot`() async throws {
+    @Test func `a service that is only enabled is named, and must run after the boot`() async throws {
         let starts = try await verdict(nil, Self.worker(.unstarted), booted: Self.worker(.runs))
         #expect(
-            starts.result == .passed && starts.warnings == ["\(Self.label) is enabled, but was not started."])
+            starts.result == .passed && starts.notes?.contains("\(Self.label) is enabled, but was not started.") == true)
         for state in [ServiceStatus.State.died, .unstarted] {
             let found = try await verdict(nil, Self.worker(.unstarted), booted: Self.worker(state))
             #expect(found.result == .failed && found.reason.hasPrefix("the change does not survive a boot"))
@@ -108,13 +108,10 @@ struct ServicesCheckTests {
         #expect(running.result == .passed)
     }
 
-    @Test func `what the change has done is warned of before its jobs, and the base comes last`() async throws
-    {
-        let found = try await verdict(nil, Self.worker(.unstarted), in: "apply-old-files") {
-            $0.change?.refusedBefore = ["office": "refused"]
+    @Test func `a new service that only production can start, and one that now ends at once, are unproven`() async throws {
+        for (before, after) in [(nil, Self.worker(.skipped)), (Self.worker(.runs), Self.worker(.ended, started: true))] {
+            #expect(try await verdict(before, after).result == .unproven)
+            #expect(try await verdict(before, after) { $0.rules?.mayDiffer = [Self.label] }.result == .passed)
         }
-        let warnings = try #require(found.warnings)
-        #expect(warnings.first?.hasPrefix(Self.label) == true && warnings.last?.contains("SSH") == true)
-        #expect(warnings.dropFirst().first?.contains("may delete old files") == true)
     }
 }

@@ -19,32 +19,16 @@ struct ServicesLabTests {
         #expect(lines?.count == 1 && lines?.first?.contains("no longer runs") == true)
     }
 
-    @Test func `an old job is no suspect if only its settings have changed`() async throws {
-        func warns(_ edit: (inout CaseRecord) throws -> Void) async throws -> Bool {
-            try await replay("warnings", edit).warnings?.contains { $0.contains("may delete old files") }
-                == true
-        }
-        #expect(try await !warns { _ in })
-        let ofEditedProgram = try await warns { record in
-            for index in try #require(record.change?.savedAfter?.jobs).indices {
-                record.change?.savedAfter?.jobs[index].runsChangedProgram = true
-            }
-        }
-        let ofOtherFolder = try await warns { record in
-            for index in try #require(record.change?.savedBefore?.jobs).indices {
-                record.change?.savedBefore?.jobs[index].visitedParts = []
-            }
-        }
-        #expect(ofEditedProgram && ofOtherFolder)
+    @Test func `a new job that never runs is harm, and what the lab cannot try is unproven`() async throws {
+        let effects = try await replay("untried").change?.effects ?? []
+        #expect(effects.filter { $0.kind == .lost }.map(\.what) == ["box: job date"])
+        #expect(effects.filter { $0.kind == .notSeen }.map(\.what) == ["box: UDP ports", "box: job curl"])
+        #expect(try await replay("untried") { $0.rules?.mayDiffer = ["box: job date"] }.result == .unproven)
+        let declared = try await replay("untried") { $0.rules?.mayDiffer = ["box: job *", "box: UDP ports"] }
+        #expect(declared.result == .passed, "\(declared.reason)")
     }
 
-    @Test func `the closed port is the first warning`() async throws {
-        #expect(try await replay("warnings").warnings?.first?.hasPrefix("The firewall of box") == true)
-    }
-
-    @Test func `a retired service and programs that end well cause no warning`() async throws {
-        #expect(try await replay("retired").warnings == nil)
-    }
+    
 
     @Test func `a new account takes one line, with its groups`() async throws {
         let lines = try await replay("retired").change?.lines ?? []

@@ -52,7 +52,7 @@ struct AnswerComparisonTests {
         let found = differences(
             [answer(.port, matters: isUsed), answer(.page, page)],
             [answer(.port, .silent), answer(.page, .silent)])
-        #expect(found.map(\.weight) == [fails ? .lost : .warning])
+        #expect(found.map(\.weight) == [fails ? .lost : .unsure])
     }
 
     @Test(arguments: [(["invoices": 1], false), (["menus": 3], true), ([:], true)])
@@ -74,7 +74,7 @@ struct AnswerComparisonTests {
         #expect(AnswerComparison(of: round([second]), with: base).differences == [])
     }
 
-    @Test(arguments: [(true, AnswerDifference.Weight.lost), (false, .warning)])
+    @Test(arguments: [(true, AnswerDifference.Weight.lost), (false, .unsure)])
     func `a variable that is gone fails, unless the image is new`(
         hasSameImage: Bool, weight: AnswerDifference.Weight
     ) {
@@ -119,12 +119,12 @@ struct AnswerComparisonTests {
         #expect(differences([routed], [routed]).isEmpty)
     }
 
-    @Test func `an old server may not open to strangers, and a new one warns`() throws {
+    @Test func `neither an old nor a new server may be open to strangers`() throws {
         let open = [answer(.port), answer(.stranger, grants: ["read keys"])]
         let found = differences([answer(.port, .silent)], open)
-        #expect(found.map(\.weight) == [.opened, .warning])
+        #expect(found.map(\.weight) == [.opened, .listed])
         #expect(try #require(found.first).entries(among: Declarations(patterns: ["web: port 80"])).isEmpty)
-        #expect(differences([], open).map(\.weight) == [.warning, .warning])
+        #expect(differences([], open).map(\.weight) == [.opened, .listed])
         #expect(differences(open, open).isEmpty)
     }
 
@@ -134,7 +134,7 @@ struct AnswerComparisonTests {
         moved.name = "key in another file"
         #expect(differences([written], [answer(.key, grants: ["b"])]).map(\.weight) == [.lost])
         #expect(
-            differences([written], [answer(.key, matters: false, grants: ["b"])]).map(\.weight) == [.warning])
+            differences([written], [answer(.key, matters: false, grants: ["b"])]).map(\.weight) == [.unsure])
         #expect(differences([written], [answer(.key, grants: ["b"]), moved]).isEmpty)
     }
 

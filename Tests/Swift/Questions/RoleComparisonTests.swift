@@ -55,8 +55,8 @@ struct RoleComparisonTests {
     @Test(
         arguments: [
             ("read kv/data/erp", .opened), ("update kv/data/shop", .opened),
-            ("delete kv/metadata/erp", .opened), ("read kv/metadata/erp", .warning),
-            ("list kv/data/erp", .warning), ("read kv/data/new", .listed),
+            ("delete kv/metadata/erp", .opened), ("read kv/metadata/erp", .listed),
+            ("list kv/data/erp", .listed), ("read kv/data/new", .listed),
         ] as [(String, AnswerDifference.Weight)])
     func `a gained right fails if it reads or writes an old secret`(
         grant: String, weight: AnswerDifference.Weight
@@ -68,7 +68,7 @@ struct RoleComparisonTests {
 
     @Test func `a role warns of what it loses`() {
         let found = differences([Self.role("a", ["read kv/data/erp", "read gone"])], [Self.role("a", [])])
-        #expect(found.map(\.detail) == ["may no longer read kv/data/erp"] && found[0].weight == .warning)
+        #expect(found.map(\.detail) == ["may no longer read kv/data/erp"] && found[0].weight == .lost)
     }
 
     @Test(arguments: ["shop/shop", "new/new", "shop/*"])

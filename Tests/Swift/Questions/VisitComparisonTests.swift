@@ -94,7 +94,7 @@ struct NewErrorsTests {
     }
 
     @Test(
-        arguments: [(nil, .lost), (.outside, .warning), (.unknown, .unsure)]
+        arguments: [(nil, .lost), (.outside, .listed), (.unknown, .unsure)]
             as [(Answer.Logged.Host?, AnswerDifference.Weight)])
     func `the change is not blamed for a host that no sandbox can reach`(
         host: Answer.Logged.Host?, weight: AnswerDifference.Weight
@@ -103,7 +103,7 @@ struct NewErrorsTests {
     }
 
     @Test func `an old error in other words is no new one`() {
-        #expect(weights([error("ERROR cannot read cache")], [error("ERROR cannot open cache")]) == [.warning])
+        #expect(weights([error("ERROR cannot read cache")], [error("ERROR cannot open cache")]) == [.listed])
     }
 }
 

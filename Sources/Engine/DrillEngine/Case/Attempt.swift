@@ -34,10 +34,8 @@ struct Attempt: Sendable {
         // has asked to see that output.
         let wantsLogs = !record.withholdsOutput || lab.backupOutput.isWanted
         if hasRunWithoutPassing, wantsLogs { logs = await lab.system.lastLogs() }
-        // A failure or a warning may be due to data that changes by itself. Finding that out may need another sandbox,
-        // so it is skipped if the case has passed without warnings.
-        let hasPassedCleanly = verdict.result == .passed && verdict.warnings == nil
-        if !hasPassedCleanly { await judgeAgainWithoutHarmlessDifferences() }
+        // A failure may be due to data that changes by itself. Finding that out may need another sandbox.
+ if verdict.result != .passed { await judgeAgainWithoutHarmlessDifferences() }
     }
 
     private var hasRunWithoutPassing: Bool { verdict.result != .passed && lab.draft.refusal == nil }
@@ -47,6 +45,7 @@ struct Attempt: Sendable {
         do {
             if record.mayBeExcusedByRestart(verdict) { try await TryPlainRestart().run(in: lab, &record) }
             try await TryRemakingFiles().run(in: lab, &record)
+ try await TryReplacingPods().run(in: lab, &record)
             try await AskQuietRuns().run(in: lab, &record)
             if Ruling.verdict(on: record).result == .unproven {
                 try await AskBaseAgain().run(in: lab, &record)

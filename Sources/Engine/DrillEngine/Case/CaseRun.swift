@@ -55,7 +55,7 @@ public actor CaseRun {
     /// data changes by itself.
     public func checkLedger() async throws {
         try await run(
-            ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
+            ReadBack(), StayHealthy(), CountRestoredData(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
             Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain(),
             VisitAfterRecovery())
     }

@@ -47,10 +47,8 @@ package struct DrillPlan: Sendable {
     let declaredName: String
     /// Remarks from checking the runbook's text before the drill; they are copied to the verdict.
     package var notes: [String] = []
-    /// Warnings about production that apply even if this case passes.
-    ///
-    /// For example, production may take backups too rarely to stay within the allowed loss.
-    package var warnings: [String] = []
+    /// What keeps the case from passing, even if all else is well.
+ var doubts: [Objection] = []
     /// The folder in which the case's record is saved as JSON, for this project's own tests; nil if it is not saved.
     var recordings: String?
 
@@ -84,7 +82,7 @@ package struct DrillPlan: Sendable {
         verdict.mapRowSHA256 = row.sha256
         verdict.mutation = mutation
         verdict.badNight = variant.map(Verdict.BadNight.init)
-        verdict.warnings = warnings.isEmpty ? nil : warnings
+        
         if !notes.isEmpty { verdict.notes = notes }
         verdict.drillSHA256 = drillSHA256
         verdict.budgetSeconds = row.recoveryBudget.seconds
@@ -96,6 +94,7 @@ package struct DrillPlan: Sendable {
         record.section.lines = section.steps.map(\.position)
         record.section.isByHand = isByHand
         record.ledger.budget = row.lossBudget
+ if !isByHand { record.doubts += doubts }
         return record
     }
 }
@@ -115,7 +114,7 @@ extension Profile {
         plan.drillSHA256 = try digest(drill: drill.name, case: name)
         plan.stepDeadline *= provider.slowdown
         plan.settling = manifest.settle * provider.slowdown
-        plan.warnings = [backupWarning(for: row)].compactMap(\.self)
+        
         return plan
     }
 }

@@ -44,10 +44,7 @@ extension DrillFixture {
             var draft = draft
             // A gate whose purpose is to report drift must run in spite of it.
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
-            if gate.changingSection != nil {
-                draft.verdict.warn(
-                    "No harm to the lab was looked for. `drillctl run` and `check(_:)` do that.")
-            }
+            
             return try await CheckRun.run(
                 label, on: environment.profile.system(in: sandbox), draft: draft, gate.check)
         }

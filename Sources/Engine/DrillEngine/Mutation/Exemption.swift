@@ -75,23 +75,8 @@ enum Exemption: Hashable {
         guard passesWithSetting else { return nil }
         let isConclusiveWithoutSetting = isAnswered(by: without)
         guard isConclusiveWithoutSetting else { return nil }
-        if without.result != .passed { return without.reason }
-        // Both runs have passed. A `mayDiffer` entry is still needed if removing it causes a warning.
-        if case .mayDiffer = self { return Self.warningAboutItem(allowedIn: asWritten, warnedOfIn: without) }
-        return nil
-    }
-
-    /// Describes a warning that appears only without the `mayDiffer` entry; nil if there is none.
-    ///
-    /// If a changed item cannot fail the case, this warning is the only sign that the entry is needed.
-    private static func warningAboutItem(allowedIn asWritten: Verdict, warnedOfIn without: Verdict) -> String?
-    {
-        let itemsAllowedToDiffer = asWritten.survey?.declaredItems ?? []
-        let itemsWithWarning = without.survey?.warnedItems ?? []
-        // Warnings about other items have nothing to do with this exemption.
-        guard let item = itemsWithWarning.first(where: itemsAllowedToDiffer.contains) else { return nil }
-        return "the case warns of `\(item)`"
-    }
+        return without.result == .passed ? nil : without.reason
+ }
 }
 
 extension Exemption: Alteration {

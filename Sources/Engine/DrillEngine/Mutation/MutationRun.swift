@@ -185,7 +185,7 @@ package final class MutationRun: Sendable {
         -> (finding: MutationReport.StepResult.Need, reason: String)?
     {
         let withoutSetting = try await verdict(of: exemption, in: trial.without)
-        if withoutSetting.result == .passed, withoutSetting.warnings == nil { return nil }
+        if withoutSetting.result == .passed { return nil }
 
         let withSetting = try await verdictOfUnchanged(trial.asWritten)
         if let reason = exemption.need(in: withoutSetting, asWritten: withSetting) {

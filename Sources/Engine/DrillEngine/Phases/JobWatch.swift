@@ -59,7 +59,8 @@ extension CaseContext {
         let saved = try await jobs.run(
             in: system.sandbox, surveyedAs: last, changed: changedFiles,
             except: Set(record.change?.unaffectedJobs.map(\.id) ?? []),
-            afterEach: { job in await watch.check(after: job) }, say: say)
+            known: Set(record.change?.savedBefore?.jobs.map(\.id) ?? []),
+ afterEach: { job in await watch.check(after: job) }, say: say)
         let damage = await watch.damage
         record.survey?.jobDamage = damage
         return saved

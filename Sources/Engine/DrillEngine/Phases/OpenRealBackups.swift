@@ -1,6 +1,7 @@
 import DrillLab
 import Evidence
 import Judges
+import Surveys
 
 /// Finds the backups from production that the case restores, and names them in the verdict.
 struct OpenRealBackups: Phase {
@@ -29,5 +30,17 @@ struct OpenRealBackups: Phase {
             record.draft.note("The real backup is \(words).")
             lab.say("the real backup is \(words)")
         }
+    }
+}
+
+/// Compares what a real backup has brought back with the tables and folders that the lab had.
+struct CountRestoredData: Phase {
+    let cause = Verdict.Cause.survey
+
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        guard let own = record.dataBeforeRealBackup else { return }
+        lab.say("counting what the real backup has brought back")
+        let restored = try await lab.system.settledSurvey(after: own)
+        record.gapsOfRealBackup = BackupGap.all(from: own, to: restored, targets: record.rules?.targets)
     }
 }

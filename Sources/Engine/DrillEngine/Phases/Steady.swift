@@ -29,6 +29,7 @@ struct FirstSurvey: Phase {
         survey.seconds = lab.now - began
         addPathsAndRequestsOfSection(to: &survey)
         record.survey = survey
+        if !record.surveysData { record.dataBeforeRealBackup = try await firstSurvey(of: system, in: lab, withData: true) }
     }
 
     private func firstSurvey(of system: any RunningLab, in lab: CaseContext, withData: Bool) async throws

@@ -68,3 +68,32 @@ struct TryPlainRestart: Phase {
         }
     }
 }
+
+/// Gives the base new pods too, to learn which files a program rewrites whenever it is stopped or started.
+struct TryReplacingPods: Phase {
+    let cause = Verdict.Cause.survey
+
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        guard let base = lab.quietRuns?.maker, let change = record.change, let rules = record.rules,
+            let survey = record.survey, survey.hasRewrittenFileOfPod(by: rules), !Ruling.hasFailedEarly(record)
+        else { return }
+        let restart = PlainRestart(
+            from: survey.before, to: survey.readings[0].after, usersOfImages: change.usersOfImages ?? [],
+            renewed: change.renewed ?? [])
+        guard restart.commands.contains(where: { $0.machine == nil }) else { return }
+        lab.say("replacing the same pods in the base, to see which files that rewrites")
+        do {
+            let churn = try await ScratchSandbox.with(base.restore(in: lab.placeOfNextSandbox), of: base.profile) {
+                let before = try await $0.survey()
+                try await $0.system.perform(restart)
+                _ = try await $0.system.becomesHealthy(within: .seconds(600))
+                return Churn(from: before, to: try await $0.survey(after: before))
+            }
+            var run = QuietRun(.newPods, churn: churn)
+            run.id = "of this case"
+            record.survey?.readings[0].quietRuns.append(run)
+        } catch where !Task.isCancelled && !OpenSandboxes.areClosing {
+            record.note(quoting: "New pods could not be tried in the base: \(error).")
+        }
+    }
+}

@@ -1,6 +1,8 @@
+import Evidence
 package import Boundary
 package import DrillLab
 import DrillManifest
+package import Judges
 package import Machines
 package import Operator
 package import Runbooks
@@ -74,13 +76,11 @@ package struct RunbookJudgement: Sendable {
             obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: advice)])
     }
 
-    /// Nil if no line is skipped.
-    fileprivate func noteOnSkippedLines(of runbook: Runbook) -> String? {
-        let skippedParts = notPlayed
-        guard !skippedParts.isEmpty else { return nil }
-        let lines = skippedParts.compactMap(\.line).map { String($0) }.joined(separator: ", ")
-        let extent = sections.contains(where: \.isPartial) ? "drilled only in part; " : ""
-        return "\(runbook.name): \(extent)not played: line \(lines); `drillctl runbook check` says why"
+    /// Names the lines that are skipped; nil if there are none.
+    fileprivate func skippedLines(of runbook: Runbook) -> String? {
+        guard !notPlayed.isEmpty else { return nil }
+        let lines = notPlayed.compactMap(\.line).map { String($0) }.joined(separator: ", ")
+        return "\(runbook.name): not played: line \(lines)"
     }
 
     private func ofDrilledSections(_ problems: (SectionFinding) -> [RunbookProblem]) -> [RunbookProblem] {
@@ -93,11 +93,10 @@ package struct RunbookJudgement: Sendable {
 extension DrillEnvironment {
     /// Checks the runbook sections of some cases as `runbook check` does; no lab is needed.
     ///
-    /// - Returns: The notes to add to the verdicts of these cases.
+    /// - Returns: The notes and the doubts to add to the verdicts of these cases.
     /// - Throws: `RunbookError` with the file and line of each problem that prevents a case from starting.
     @discardableResult
-    package func judge(_ cases: [DrillCase]) async throws -> [String] {
-        guard !cases.isEmpty else { return [] }
+    package func judge(_ cases: [DrillCase]) async throws -> (notes: [String], doubts: [Objection]) { guard !cases.isEmpty else { return ([], []) }
         let runbook = try profile.runbook()
         let checkedProfile = try profile.knowledge(cache: cache)
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name)
@@ -109,8 +108,12 @@ extension DrillEnvironment {
         if Self.ignoresLossReport(runbook, for: cases, of: checkedProfile) {
             notes.append("`mustReport: false`: the section was not asked to report the loss")
         }
-        if let note = judgement.noteOnSkippedLines(of: runbook) { notes.append(note) }
-        return notes
+        guard let skipped = judgement.skippedLines(of: runbook) else { return (notes, []) }
+        guard judgement.sections.contains(where: { !$0.drills.isEmpty && $0.isPartial }) else {
+            return (notes + ["\(skipped); `drillctl runbook check` says why"], [])
+        }
+        let next = "`drillctl runbook check --suggest` prints the settings with which these lines are run, or left out on purpose."
+        return (notes, [.unproven(.section, Explanation(["the section was drilled only in part", skipped]), next: next)])
     }
 
     private static func ignoresLossReport(
@@ -128,7 +131,7 @@ extension DrillEnvironment {
     /// Returns the plan for running a case, after checking the text of the case's runbook section.
     package func judgedPlan(drill: String, case name: String) async throws -> DrillPlan {
         var plan = try plan(drill: drill, case: name)
-        plan.notes = try await judge([DrillCase(drill: plan.drill, name: name)])
+        (plan.notes, plan.doubts) = try await judge([DrillCase(drill: plan.drill, name: name)])
         return plan
     }
 }

@@ -40,7 +40,7 @@ struct BreakSearch {
         }
         // A case keeps the evidence of only one attempt, so delete that of the first.
         try first.evidence.discardSetAside()
-        return hasLastFailed ? last : Self.addingWarning(about: first, to: last)
+        return hasLastFailed ? last : Self.addingNote(about: first, to: last)
     }
 
     /// Stops looking for the step that made a case fail, and returns the attempt that originally failed, if any.
@@ -68,18 +68,18 @@ struct BreakSearch {
         return true
     }
 
-    /// Adds the warning that the first attempt has failed.
+    /// Adds the note that the first attempt has failed.
     ///
     /// Many breaks can reach a limit that a person would not reach, such as systemd's limit on restarts. The later
-    /// attempt had only one break and did not fail, so a warning is enough.
-    private static func addingWarning(about first: Attempt, to laterAttempt: Attempt) -> Attempt {
+    /// attempt had only one break and did not fail, which answers the question.
+    private static func addingNote(about first: Attempt, to laterAttempt: Attempt) -> Attempt {
         var attempt = laterAttempt
         let reason = first.evidence.journal.redact(first.verdict.reason).brief
         if attempt.verdict.result == .passed {
-            attempt.verdict.warn(
+            attempt.verdict.note(
                 "No single break fails this case, but it failed with many breaks in a row: \(reason)")
         } else {
-            attempt.verdict.warn("This case failed with many breaks in a row: \(reason)")
+            attempt.verdict.note("This case failed with many breaks in a row: \(reason)")
         }
         return attempt
     }

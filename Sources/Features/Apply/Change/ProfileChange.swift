@@ -153,6 +153,9 @@ package struct ProfileChange: Sendable {
             fileCount: files.count + after.images.count { $0.files == nil })
         record.clientProbes = after.manifest.clientProbes(sharedWith: before.manifest)
         record.ignored = ignored
+        record.overwrittenTables = EmptyTables.overwrittenTables(
+            in: Dictionary(files.map { ($0, text(of: $0, in: after)) }) { first, _ in first },
+            besides: files.map { text(of: $0, in: before) })
         return record
     }
 

@@ -75,6 +75,8 @@ struct SurveyBase: Phase {
             record.survey = SurveyRecord(before: before, plainRuns: [])
             record.survey?.restored = beforeRestore.map { RestoredData(from: $0, to: before) }
             record.survey?.seconds = lab.now - began
+            guard let beforeRestore, record.draft.backups != nil else { return }
+            record.gapsOfRealBackup = BackupGap.all(from: beforeRestore, to: before, targets: nil)
         }
         record.change?.refusedBefore = try await refusedLogins
     }

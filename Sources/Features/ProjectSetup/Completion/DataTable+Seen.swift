@@ -2,6 +2,7 @@ package import DrillEngine
 import DrillLab
 import DrillManifest
 package import Evidence
+import Runbooks
 import Foundation
 import JobWatching
 import Ledger
@@ -11,20 +12,9 @@ import Surveys
 extension DataTable {
     /// Builds the table by running the lab's backup jobs in a scratch sandbox.
     ///
-    /// Nothing depends on the table, so a failure gives an empty table with a remark instead of an error.
-    package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable?
-    {
-        try await seen(in: environment, verdicts: verdicts) { _ in }
-    }
-
-    /// Does the same, and gives `found` what the jobs were seen to save.
-    static func seen(in environment: DrillEnvironment, verdicts: [Verdict], found: (DataCoverage) -> Void)
-        async throws -> DataTable?
-    {
-        let profile = environment.profile
-        var coverage: DataCoverage?
-        do {
-            try await ScratchSandbox.with(environment.prepare()) { scratch in
+    /// If no sandbox can be read, the table says so, and is unproven.
+    package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable { let profile = environment.profile
+        do { return try await ScratchSandbox.with(environment.prepare()) { scratch in
                 // Write some records first: if a store is empty, nothing shows that a job backs it up.
                 let clients = try LedgerClients(
                     in: scratch.system.sandbox,
@@ -37,17 +27,22 @@ extension DataTable {
                     try await profile.manifest.base == nil
                     ? StoreSearch(survey: scratch.survey(), machines: lab.machines).candidates
                     : TriedCluster(lab).contents.data
-                coverage = try await BackupJobs(in: scratch, of: profile, stores: stores.filter(\.isInServer))
-                    .coverage
-            }
+                return try await BackupJobs(in: scratch, of: profile, stores: stores.filter(\.isInServer))
+                    .coverage.table(in: environment, verdicts: verdicts) }
         } catch  where !Task.isCancelled {
             return DataTable(
-                profile: profile.name, rows: [],
+                profile: profile.name, rows: nil,
                 remarks: [
                     "The lab's data is not known, since no scratch sandbox could be read. Try `drillctl up`."
                 ])
         }
-        coverage.map(found)
-        return coverage?.table(of: profile, verdicts: verdicts)
+        } }
+
+extension DataCoverage {
+    func table(in environment: DrillEnvironment, verdicts: [Verdict]) -> DataTable {
+        let profile = environment.profile
+        // `init` may not have written the map yet.
+        let map = try? RecoveryMap(contentsOf: environment.checkout.recoveryMap)
+        return table(of: profile, map: map?.rows(profile: profile.name) ?? [], verdicts: verdicts)
     }
 }

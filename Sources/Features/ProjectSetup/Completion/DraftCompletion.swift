@@ -157,13 +157,8 @@ struct DraftCompletion {
                 )
             }
         }
-        guard let coverage else {
-            return try await DataTable.seen(in: environment, verdicts: verdicts) {
-                result.notes += $0.warningsOnBackupsBesideData
-            }
-        }
-        result.notes += coverage.warningsOnBackupsBesideData
-        return coverage.table(of: profile, verdicts: verdicts)
+        guard let coverage else { return try await DataTable.seen(in: environment, verdicts: verdicts) }
+        return coverage.table(in: environment, verdicts: verdicts)
     }
 
     /// Tries the parts of a rebooted lab; before a reboot, units may run that no boot starts, whose probes would fail.

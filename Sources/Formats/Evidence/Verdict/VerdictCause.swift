@@ -26,7 +26,9 @@ extension Verdict {
         case check
         /// A change lowers a memory limit that the machines do not enforce.
         case memoryLimit = "memory limit"
-        /// No file of a change could take effect in the lab.
+        /// The lab had no old data on which a restore or a change could be tried.
+        case noOldData = "no old data"
+        /// A part of a change could not take effect in the lab.
         case notApplied = "not applied"
         /// After a change, the operator can no longer log in or use sudo.
         case login

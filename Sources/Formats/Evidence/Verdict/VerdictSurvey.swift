@@ -50,8 +50,8 @@ extension Verdict {
         package var hasLostData: Bool?
         /// How many facts of the verdict's reason repeat ``differences`` or ``notSeen``.
         package var factsInReason: Int?
-        /// The labels of the items in ``declared``, and of those that only get a warning.
-        package var declaredItems: [String]?, warnedItems: [String]?
+        /// The labels of the items in ``declared``.
+        package var declaredItems: [String]?
         /// How many jobs each crontab, timer and CronJob has, by its label: before a drill's fault, or after a change.
         package var scheduledJobs: [String: Int]?
 

@@ -23,10 +23,10 @@ extension PlanReview {
         return ofRules + [Verdict.Check(name: "the zone that the plan leaves", holds: true, seen: seen)]
     }
 
-    /// Adds the review's warnings, advice and effects on DNS to a verdict.
+    /// Adds the review's notes, advice and effects on DNS to a verdict.
     package func describe(in verdict: inout Verdict) {
         for finding in findings where finding.result == .warning {
-            verdict.warn("\(finding)\(finding.difference.map { " (\($0))" } ?? "").")
+            verdict.noteOnce("\(finding)\(finding.difference.map { " (\($0))" } ?? "").")
         }
         for note in notes { verdict.noteOnce(note) }
         if !passes {

@@ -200,6 +200,8 @@ struct CaseJudge {
         if verdict.result == .passed { return nil }
         // A new run would leave out the same parts of the change. A person is later asked to approve them instead.
         if verdict.lacksOnlyUnappliedParts { return nil }
+        // Its cases on real backups are required instead.
+        if verdict.lacksOnlyOldData, verdict.change?.realBackupDrills != nil { return nil }
         let result = verdict.result == .failed ? "failed" : "is unproven"
         return .drill("run \(verdict.run) \(result): \(verdict.reason)")
     }

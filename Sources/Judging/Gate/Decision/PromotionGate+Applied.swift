@@ -52,7 +52,7 @@ extension PromotionGate {
         if configuration.policy.badNightOfApplyMustPass, !noFileTookEffect {
             required += Verdict.ChangeVariant.allCases.map { ChangeCase(variant: $0) }
         }
-        if configuration.policy.realBackupsMustPass {
+        if configuration.policy.realBackupsMustPass || plain.applied?.lacksOnlyOldData == true {
             let drills = plain.countedVerdict?.change?.realBackupDrills ?? []
             required += drills.map { ChangeCase(afterDrill: $0) }
         }

@@ -70,5 +70,8 @@ struct ProvenVerdict: Sendable, Equatable {
     /// Whether the case is unproven only because parts of the change had no effect in the lab, and it names them.
     var lacksOnlyUnappliedParts: Bool { cause == .notApplied && change?.notApplied.isEmpty == false }
 
+    /// Whether a change is unproven only because it deletes or overwrites in tables that are empty in the lab.
+    var lacksOnlyOldData: Bool { kind == .apply && cause == .noOldData }
+
     func isReliable(requiringSignature: Bool) -> Bool { !dirty && (isTrusted || !requiringSignature) }
 }

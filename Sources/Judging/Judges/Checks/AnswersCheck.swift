@@ -29,7 +29,18 @@ struct AnswersCheck: Check {
 
     var findings: [any CaseFinding] {
         let unasked = judged.record.holds ? comparisons.flatMap(\.unasked).distinct : []
-        return concernsOfFirewalls + differences.map(finding) + unasked.map(UnaskedQuestions.init)
+        return Self.joiningEffects(differences.map(finding)) + unasked.map(UnaskedQuestions.init) + changedFirewalls
+    }
+
+    /// Many harmless answers that differ in the same way get one line.
+    private static func joiningEffects(_ answers: [DifferentAnswer]) -> [DifferentAnswer] {
+        let alike = Dictionary(grouping: answers.filter(\.isHarmless), by: \.detail)
+        return answers.compactMap { answer in
+            guard answer.isHarmless, let all = alike[answer.detail], all.count > maxListedAnswers else { return answer }
+            var first = answer
+            first.othersAlike = all.count - 1
+            return answer.subject == all[0].subject ? first : nil
+        }
     }
 
     private func finding(of difference: AnswerDifference) -> DifferentAnswer {
@@ -96,7 +107,7 @@ struct AnswersCheck: Check {
     }
 
     /// No question would notice if a new rule shut the clients of a UDP port out.
-    private var concernsOfFirewalls: [Concern] {
+    private var changedFirewalls: [PlainFinding] {
         guard let survey = judged.record.survey else { return [] }
         return udpServices.sorted { $0.key < $1.key }.compactMap { machine, services in
             func rules(in survey: LabSurvey) -> [LabSurvey.Item] {
@@ -105,11 +116,9 @@ struct AnswersCheck: Check {
             guard survey.readings.contains(where: { rules(in: $0.after) != rules(in: survey.before) }) else {
                 return nil
             }
-            return Concern(
-                aspect: .answers, subject: machine,
-                warning:
-                    "The firewall of \(machine) has changed, and nobody asks the UDP ports of \(services.inWords). "
-                    + "Check that their clients still get through, or add a probe.")
+            return PlainFinding(
+                .doubt(check: "Add a probe for them, or check yourself that their clients still get through"), .answers,
+                "\(machine): UDP ports", "of \(services.inWords) are behind a changed firewall, and nobody asks them")
         }
     }
 
@@ -177,38 +186,21 @@ private struct DifferentAnswer: CaseFinding {
     /// So if a request has failed only in earlier rounds, the reboot has fixed it.
     let isFixedByRestart: Bool
     let wait: Objection.Wait?
+ /// How many further answers it stands for.
+ var othersAlike = 0
 
-    let aspect = Verdict.Cause.answers
-    var subject: String { difference.answer.label }
+ let aspect = Verdict.Cause.answers
+ var subject: String { difference.answer.label }
     var isHarmless: Bool { !difference.isFailure }
     var isCertain: Bool { difference.weight != .unsure }
     func entries(among declared: Declarations) -> [String] { difference.entries(among: declared) }
 
     private var kind: Answer.Kind { difference.answer.kind }
     var words: Explanation { Explanation([difference.sentence]) }
-    var detail: String? { difference.detail }
+    var detail: String? { difference.detail + (othersAlike > 0 ? ", as do \(othersAlike) more" : "") }
+    var note: String? { detail.map { "\(subject) \($0)." } }
 
-    /// The survey already lists ports that open or close, and an error in a log is only a symptom.
-    var listedAs: Verdict.ChangeReport.Effect.Kind? {
-        !isCertain
-            ? .notSeen : difference.isFailure ? .lost : [.port, .error].contains(kind) ? nil : .changed
-    }
-
-    /// Many answers that differ in the same way share one warning, so that they do not crowd out other warnings.
-    static func warnings(about answers: [Self]) -> [String] {
-        let all = answers.filter { $0.difference.weight == .warning }
-        // Ports matter most, and errors in logs least.
-        let doubtful =
-            all.filter { $0.kind == .port } + all.filter { ![.port, .error].contains($0.kind) }
-            + all.filter { $0.kind == .error }
-        let byDetail = Dictionary(grouping: doubtful, by: \.detail)
-        return doubtful.compactMap { answer in
-            let alike = byDetail[answer.detail, default: []]
-            guard alike.count > AnswersCheck.maxListedAnswers else { return "\(answer.difference.sentence)." }
-            guard answer.subject == alike[0].subject else { return nil }
-            return "\(answer.difference.sentence). The same is true of \(alike.count - 1) more."
-        }
-    }
+    var listedAs: Verdict.ChangeReport.Effect.Kind? { !isCertain ? .notSeen : difference.isFailure ? .lost : .changed }
 
     static func wording(of failures: [Self], in judged: JudgedCase) -> Wording {
         let record = judged.record
@@ -224,9 +216,11 @@ private struct DifferentAnswer: CaseFinding {
         if failures.contains(where: { $0.kind == .login }) {
             wording.explanation.next =
                 "Correct \(record.subject). If the password is new on purpose, write it into `logins`."
-        } else {
+        } else if !failures[0].isCertain {
             wording.suggestion = Suggestion(
-                remedy: judged.isChange ? "Correct the change." : "Add what is missing to the section.",
+                condition: "Check yourself that production can do with this, and then",
+                entries: entries(allowing: failures.map(\.subject), in: record))
+        } else { wording.suggestion = Suggestion( remedy: judged.isChange ? "Correct the change." : "Add what is missing to the section.",
                 condition: "Only if you mean this,",
                 entries: entries(allowing: failures.map(\.subject), in: record))
         }

@@ -30,7 +30,7 @@ struct BootCheck: Check {
                 : stop.explanation
         }
 
-        var warning: String? {
+        var note: String? {
             "The lab does not survive a boot even without the change, so that was not checked. "
                 + "These fail then: \((withoutChange?.failedAtBoot ?? []).sorted().inWords)."
         }

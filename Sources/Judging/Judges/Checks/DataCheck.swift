@@ -22,9 +22,8 @@ struct DataCheck: Check {
 
     /// Damage from the reboot is left out, because `BootCheck` reports it.
     var findings: [any CaseFinding] {
-        let concerns = judged.isChange ? judged.summary?.concerns ?? [] : first.concerns
-        return first.findings + judged.laterFindings.filter { !$0.isAfterBoot }
-            + (judged.summary?.requiredColumns ?? []) + concerns
+        first.findings + judged.laterFindings.filter { !$0.isAfterBoot }
+ + (judged.summary?.requiredColumns ?? []) + (judged.summary?.sideEffects ?? [])
     }
 
     func report(in verdict: inout Verdict) {

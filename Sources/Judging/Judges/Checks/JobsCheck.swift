@@ -25,8 +25,7 @@ struct JobsCheck: Check {
             gap.isOfDrill = !judged.isChange
             return gap
         }
-        return losses + gaps
-            + (judged.isChange ? jobs.concerns : jobs.concernsOfTimes + jobs.concernsOfCleanUpJobs)
+        return losses + gaps + jobs.cleanUps + jobs.findingsOfTimes + (judged.isChange ? jobs.changesOfJobs : [])
     }
 
     private var losses: [LossByJob] {
@@ -81,7 +80,7 @@ private struct LossByJob: CaseFinding {
         Explanation(["after the job \(subject), data is lost"] + facts, next: "Correct this job.")
     }
 
-    var warning: String? {
+    var note: String? {
         "After the job \(subject), data is gone, as it may be each night: \(facts.joined(separator: "; "))."
     }
 

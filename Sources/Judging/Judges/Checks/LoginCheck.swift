@@ -14,7 +14,7 @@ struct LoginCheck: Check {
         var words: Explanation {
             "a new SSH login with sudo no longer works on \(subject): \(errorAfter ?? "")"
         }
-        var warning: String? {
+        var note: String? {
             errorBefore.map {
                 "A new SSH login with sudo on \(subject) already fails without the change: \($0)"
             }

@@ -13,9 +13,7 @@ struct RequiredColumn: CaseFinding {
     var words: Explanation {
         "`\(subject)` is now required and has no default, but the app is unchanged, so it can add no row"
     }
-    var warning: String? {
-        "`\(subject)` is now required and has no default. Each insert that leaves it out will fail."
-    }
+    
     var detail: String? { "is now required" }
 
     static func wording(of columns: [Self], in judged: JudgedCase) -> Wording {

@@ -111,25 +111,19 @@ private struct DownService: CaseFinding {
 
     var subject: String { now.label }
     var aspect: Verdict.Cause { isOfChange ? .check : .health }
-    var isCertain: Bool { lackOfLab == nil }
-    var isAfterBoot: Bool { followsBoot && isCertain }
-    var isFinal: Bool { isOfChange && !followsBoot }
+    /// A condition may ask for hardware that only production has, and a program may end on purpose.
+    var isCertain: Bool { lackOfLab == nil && kind != .ended && (kind != .skipped || hasRun) }
+    var isAfterBoot: Bool { followsBoot && lackOfLab == nil }
+    var isFinal: Bool { isOfChange && !followsBoot && (isCertain || lackOfLab != nil) }
 
-    var isHarmless: Bool {
-        switch kind {
-        case .diedAgain, .ended: true
-        case .unstarted: !hasRun && !followsBoot
-        // A condition may ask for hardware that only production has.
-        case .skipped: !hasRun
-        case .leftStopped, .died, .stopped, .closedItsPort: false
-        }
-    }
+    /// One that was dead before is no worse now, and a new one must run after the reboot.
+    var isHarmless: Bool { kind == .diedAgain || (kind == .unstarted && !hasRun && !followsBoot) }
 
     func entries(among declared: Declarations) -> [String] { isHarmless ? [] : declared.matching(subject) }
 
     var detail: String? { kind.rawValue }
     var words: Explanation { "\(subject) \(kind.rawValue)\(now.error.map { ": \($0)" } ?? "")" }
-    var warning: String? { mayQuoteLab && !isInBase ? "\(words.sentence)." : nil }
+    var note: String? { mayQuoteLab && !isInBase ? "\(words.sentence)." : nil }
 
     static func wording(of services: [Self], in judged: JudgedCase) -> Wording {
         if let lack = services[0].lackOfLab { return Wording(explanation: lack) }
@@ -137,9 +131,8 @@ private struct DownService: CaseFinding {
         wording.withoutOutput = "a service does not run"
         let retire = services[0].now.isContainer ? "remove the container" : "stop and disable the service"
         if judged.isChange {
-            wording.suggestion = Suggestion(
-                remedy: "Correct the change, or let it \(retire).",
-                condition: "If only the lab cannot run it,",
+            wording.suggestion = Suggestion( remedy: "Correct the change, or let it \(retire).",
+ condition: services[0].kind == .ended ? "If it ends on purpose," : "If only the lab cannot run it,",
                 entries: services.map(\.subject))
         } else {
             wording.explanation.next = "Correct the section, or let it \(retire)."

@@ -5,6 +5,8 @@ import Findings
 /// Finds the parts of a change that had no effect in the lab, although production will get them.
 struct UnappliedCheck: Check {
     private let change: ChangeRecord
+    /// The gate asks for an approval with the plain case, and not with its variants.
+    private let isPlain: Bool
     /// The objects whose change the lab ignores, or only a stand-in accepts.
     private let ignored: [UnappliedFile]
     private let harmlesslyIgnored: [UnappliedFile]
@@ -13,8 +15,8 @@ struct UnappliedCheck: Check {
         let record = judged.record
         guard let change = record.change else { return nil }
         self.change = change
-        // The gate asks for the approval with the plain case.
-        let ofLab = record.draft.badNight == nil ? change.ignored : nil
+        isPlain = record.draft.badNight == nil
+ let ofLab = isPlain ? change.ignored : nil
         ignored = ofLab?.changes(in: record.survey) ?? []
         harmlesslyIgnored = ofLab?.harmlessChanges(in: record.survey) ?? []
     }
@@ -26,11 +28,9 @@ struct UnappliedCheck: Check {
             Unapplied(kind: .plays, files: missedPlays), Unapplied(kind: .image, files: unbuilt),
             Unapplied(kind: .everything, files: change.appliesNothing ? change.notApplied : []),
             Unapplied(kind: .ignored, files: ignored),
+ Unapplied(kind: .some, files: mentioned.filter { isPlain && $0.reason != nil }),
         ]
-        let concerns = mentioned.filter { $0.reason != nil }.byReason.map { files in
-            Concern(aspect: .notApplied, subject: files[0].path, warning: Self.sentence(on: files))
-        }
-        return all.filter { !$0.files.isEmpty } + concerns
+        return all.filter { !$0.files.isEmpty }
     }
 
     /// If no file took effect, the verdict's reason names them instead.
@@ -40,13 +40,11 @@ struct UnappliedCheck: Check {
         return change.notApplied.filter { $0.reason != nil || $0.path.fileName != "profile.yml" }
     }
 
-    private static func sentence(on files: [UnappliedFile]) -> String {
-        "This did not take effect in the lab: \(files.words)."
-    }
+    
 
     func report(in verdict: inout Verdict) {
         for files in mentioned.filter({ $0.reason == nil }).byReason {
-            verdict.note(Self.sentence(on: files))
+            verdict.note("This did not take effect in the lab: \(files.words).")
         }
         if !harmlesslyIgnored.isEmpty {
             let words = harmlesslyIgnored.map { [$0].words }
@@ -66,7 +64,8 @@ private struct Unapplied: CaseFinding {
         /// The source of an image is edited, while the lab goes on with the same archive.
         case image
         case everything
-        case ignored
+ case some
+ case ignored
     }
 
     let kind: Kind
@@ -96,8 +95,11 @@ private struct Unapplied: CaseFinding {
                 ["no changed file can take effect in the lab"] + files.byReason.map(\.words),
                 next:
                     "If production gets such a file, say how under `provision` or `changes` in the manifest.")
-        case .ignored:
+        case .some:
             Explanation(
+                ["a part of the change did not take effect in the lab"] + files.byReason.map(\.words),
+                next: "Check this part yourself. `drillctl gate` then asks for your approval.")
+        case .ignored: Explanation(
                 ["the lab cannot show what this change does in production"]
                     + files.map { "\($0.path): \($0.reason ?? "")" },
                 next: "Check this part yourself. `drillctl gate` then asks for your approval.")

@@ -26,29 +26,49 @@ struct WorkloadCheck: Check {
         let hazards = (workloads.hazards?.all ?? []).map {
             WorkloadFinding(kind: .hazard($0), isInBase: $0.isInBase)
         }
-        return probes + leases + hazards + rollingUpdates
+        return probes + hazards + leases + rollingUpdates
     }
 
-    private func earlier(_ workload: Workload) -> Workload? {
-        workloads.before.first { $0.name == workload.name }
-    }
-
-    private var leases: [WorkloadFinding] {
+    private var leases: [any CaseFinding] {
         after.flatMap { workload in
-            workload.leasesWithoutRestart.map { lease in
-                WorkloadFinding(
-                    kind: .lease(lease, of: workload.name),
-                    isInBase: earlier(workload)?.leasesWithoutRestart.contains(lease) == true)
-            }
+            workload.leasesWithoutRestart.filter { !workloads.isOld($0, of: workload) }.map { finding(of: $0, in: workload) }
         }
     }
 
-    private var rollingUpdates: [WorkloadFinding] {
-        after.filter { !$0.contestedClaims.isEmpty }.map { workload in
-            let old = earlier(workload)
-            let isUntouched =
-                old?.template == workload.template && old?.contestedClaims == workload.contestedClaims
-            return WorkloadFinding(kind: .rollingUpdate(workload), isInBase: isUntouched)
+    private func finding(of lease: Workload.Lease, in workload: Workload) -> any CaseFinding {
+        if lease.isReadOnce { return WorkloadFinding(kind: .lease(lease, of: workload.name)) }
+        func found(_ kind: PlainFinding.Kind, _ text: String) -> PlainFinding {
+            PlainFinding(kind, .answers, "kubernetes: lease of \(workload.name)", "in the Secret \(lease.secret) \(text)")
+        }
+        if lease.hasReloader == true {
+            let others = workloads.before.flatMap(\.leasesWithoutRestart)
+            let isKnown = others.contains { $0.hasReloader == true } || after.contains { $0.name.contains("reloader") }
+            let check = "Check that production has such a controller"
+            return found(isKnown ? .effect(.changed) : .doubt(check: check), "is renewed only if a reloader restarts the pods")
+        }
+        let doubt = PlainFinding.Kind.doubt(check: "Check yourself that the app reads the file again")
+        return switch workloads.rotations?[workload.secret(of: lease)] ?? .notTried("the case has ended") {
+        case .recovered: found(.effect(.changed), "was rotated, and the app has read its file again")
+        case .staysBroken(let error):
+            found(
+                .harm(remedy: "Name the workload under `rolloutRestartTargets`."),
+                "was rotated, and the app has not read its file again: \(error)")
+        case .unnoticed: found(doubt, "was ended, but no probe and no page shows that")
+        case .notTried(let why): found(doubt, "could not be rotated: \(why)")
+        }
+    }
+
+    /// Whether the new pod lands on the claim's node is a matter of chance, so no trial can tell.
+    private var rollingUpdates: [PlainFinding] {
+        after.compactMap { workload in
+            let old = workloads.before.first { $0.name == workload.name }
+            let isOld = Set(workload.contestedClaims).isSubset(of: old?.contestedClaims ?? [])
+            guard !workload.contestedClaims.isEmpty, !isOld || old?.template != workload.template else { return nil }
+            return PlainFinding(
+                isOld ? .ofBase : .doubt(check: "Use the strategy `Recreate`, or check that its pods stay on one node"),
+                .answers, "kubernetes: rolling update of \(workload.name)",
+                "may never end, since only one node can have the claim \(workload.contestedClaims.inWords)"
+                    + (isOld ? ", as before the change" : ""))
         }
     }
 
@@ -63,11 +83,10 @@ struct WorkloadCheck: Check {
 private struct WorkloadFinding: CaseFinding {
     enum Kind {
         case probe(WorkloadRecord.Trial)
-        /// Nothing restarts the workload when this lease ends.
+        /// The pods read this lease only at their start, and nothing restarts them.
         case lease(Workload.Lease, of: String)
         case hazard(Hazards.Hazard)
-        /// An old and a new pod need the same claim, which only one node can have.
-        case rollingUpdate(Workload)
+        
     }
 
     let kind: Kind
@@ -79,27 +98,19 @@ private struct WorkloadFinding: CaseFinding {
     var isFinal: Bool { isCertain }
     var isCertain: Bool { if case .probe(let trial) = kind { trial.wasTried } else { true } }
 
-    var isHarmless: Bool {
-        switch kind {
-        case .probe: false
-        case .lease(let lease, _): !lease.isReadOnce
-        case .hazard(let hazard): !hazard.isRefused
-        case .rollingUpdate: true
-        }
-    }
+    
 
     var subject: String {
         switch kind {
         case .probe(let trial): "kubernetes: \(trial.name)"
         case .lease(_, let workload): "kubernetes: lease of \(workload)"
         case .hazard(let hazard): "kubernetes: \(hazard.label)"
-        case .rollingUpdate(let workload): workload.name
+        
         }
     }
 
-    private var isHarm: Bool { isCertain && !isHarmless }
-    func entries(among declared: Declarations) -> [String] { isHarm ? declared.matching(subject) : [] }
-    var listedAs: Verdict.ChangeReport.Effect.Kind? { isHarm ? .lost : nil }
+    func entries(among declared: Declarations) -> [String] { isCertain ? declared.matching(subject) : [] }
+    var listedAs: Verdict.ChangeReport.Effect.Kind? { isCertain ? .lost : nil }
 
     var detail: String? {
         switch kind {
@@ -107,8 +118,7 @@ private struct WorkloadFinding: CaseFinding {
         case .lease(let lease, _):
             "will end: its pods read the Secret \(lease.secret) only at their start, and no `rolloutRestartTargets` restarts them"
         case .hazard(let hazard): hazard.detail
-        case .rollingUpdate(let workload):
-            "has a rolling update, but only one node can have the claim \(workload.contestedClaims.inWords). A new pod on another node would never start. Use the strategy `Recreate`"
+        
         }
     }
 
@@ -116,13 +126,12 @@ private struct WorkloadFinding: CaseFinding {
         switch kind {
         case .probe(let trial) where !trial.wasTried:
             "the \(trial.name) could not be tried: \(trial.error ?? "")"
-        case .lease(let lease, let workload) where !lease.isReadOnce:
-            "Nothing restarts \(workload) when the lease of the Secret \(lease.secret) ends, so the app must read that file again by itself"
+        
         default: "\(subject) \(detail ?? "")"
         }
     }
 
-    var warning: String? { isInBase ? nil : "\(words.sentence)." }
+    
 
     static func wording(of findings: [Self], in judged: JudgedCase) -> Wording {
         var wording = Wording(of: findings)

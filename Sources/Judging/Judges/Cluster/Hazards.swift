@@ -8,8 +8,7 @@ struct Hazards: Sendable {
         /// The entry of `--may-differ`, without its place.
         let label: String
         let detail: String
-        /// Whether k3s or Longhorn refuses it by default; otherwise it is only a risk.
-        var isRefused = true
+        
         var isInBase = false
     }
 
@@ -147,8 +146,7 @@ extension ClusterObjects {
             return Hazard(
                 key: "writers of \(claim.name)", label: "claim \(claim.name)",
                 detail: "is written by \(count) pods of \(names), but only one node can have it. "
-                    + "A pod on another node never starts, and two on the same node may damage the data",
-                isRefused: false)
+                    + "A pod on another node never starts, and two on the same node may damage the data")
         }
     }
 
@@ -157,8 +155,7 @@ extension ClusterObjects {
             let label = "PodDisruptionBudget \(budget.name)"
             return Hazard(
                 key: label, label: label,
-                detail: "lets none of its pods go, so no node with one of them can be drained",
-                isRefused: false)
+                detail: "lets none of its pods go, so no node with one of them can be drained")
         }
     }
 }

@@ -53,12 +53,7 @@ struct ComparedSurvey {
         return doubts.compactMap(\.self)
     }
 
-    /// The harmless findings of a recovery.
-    var concerns: [Concern] {
-        var words = SurveyWords(caseName: record.draft.case, comparison: comparison)
-        words.neverDestroyed = destruction?.neverDestroyed ?? [:]
-        return words.warnings.map { Concern(aspect: .survey, subject: "the data", warning: $0) }
-    }
+    
 
     private var errorOfQuietRun: String? {
         guard let lastRun = reading.quietRuns.last else { return nil }
@@ -90,7 +85,7 @@ struct ComparedSurvey {
 
     var limits: [String] {
         let words = SurveyWords(caseName: record.draft.case, comparison: comparison)
-        return words.notes(unread: unread, isFirstReading: false)
+        return words.notes(unread: unread)
     }
 
     /// The `survey` part of the verdict, without the list of the items that the fault damaged.
@@ -100,20 +95,14 @@ struct ComparedSurvey {
             declared: comparison.declared.map(\.words), changesByItself: comparison.churning,
             onlyCounted: comparison.onlyCounted, notRead: unread, seconds: survey.seconds)
         report.quietRuns = quietRuns.map { "\($0.id): \($0.plan.words)" }.distinct
-        report.warnedItems = warnedItems
+        
         report.declaredItems = comparison.declared.labels
         report.scheduledJobs = scheduledJobs
         report.hasLostData = comparison.hasLostData ? true : nil
         return report
     }
 
-    /// The labels of the items that the verdict only warns about, such as lost logs.
-    ///
-    /// It is nil if there are none, or if the survey already keeps the case from passing.
-    private var warnedItems: [String]? {
-        let hasFindings = !comparison.differences.isEmpty || !comparison.unseen.isEmpty
-        return hasFindings ? nil : (comparison.tolerated + comparison.excused).labels
-    }
+    
 
     /// For the label of each crontab, CronJob and timer, the number of jobs that it holds.
     private var scheduledJobs: [String: Int] {
@@ -126,9 +115,12 @@ struct ComparedSurvey {
     }
 
     func fill(_ verdict: inout Verdict, isFirstReading: Bool) {
+        let destruction = destruction
         verdict.survey = summaryWithDamage(destruction)
-        let words = SurveyWords(caseName: verdict.case, comparison: comparison)
-        for note in words.notes(unread: unread, isFirstReading: isFirstReading) { verdict.noteOnce(note) }
+        var words = SurveyWords(caseName: verdict.case, comparison: comparison)
+        words.neverDestroyed = destruction?.neverDestroyed ?? [:]
+        for note in words.notes(unread: unread) + (isFirstReading ? words.notesOnRecovery : []) { verdict.noteOnce(note) }
+        for warning in words.warningsOnOutdatedEntries { verdict.warn(warning) }
         for sentence in comparison.advice { verdict.advise(sentence) }
     }
 

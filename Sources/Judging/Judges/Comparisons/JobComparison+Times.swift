@@ -26,28 +26,20 @@ extension JobComparison {
         }
     }
 
-    var concernsOfTimes: [Concern] {
-        let rareBackupLabels = rareBackups.map(\.subject)
-        var concerns: [Concern] = []
-        for job in before.jobs where !rareBackupLabels.contains(job.label(as: "schedule of job")) {
-            guard let pause = pauseBetweenRuns(of: job), pause.now > pause.was else { continue }
-            concerns.append(job.concern("The job \(job.fullName) runs less often: \(pause.words)."))
+    /// The other jobs that run less often, and the new schedules that cannot be read.
+    var findingsOfTimes: [PlainFinding] {
+        let reported = (rareBackups + unreadSchedules).map(\.subject)
+        let rarer = before.jobs.compactMap { job -> PlainFinding? in
+            guard let pause = pauseBetweenRuns(of: job), pause.now > pause.was else { return nil }
+            return PlainFinding(.effect(.changed), .backup, job.label(as: "schedule of job"), "is rarer: \(pause.words)")
         }
-        for job in after.jobs {
-            if let why = job.unreadSchedule {
-                concerns.append(job.concern("It is not known when the job \(job.fullName) runs: \(why)."))
-            }
+        let unread = after.jobs.compactMap { job -> PlainFinding? in
+            guard let why = job.unreadSchedule else { return nil }
+            return PlainFinding(
+                predecessor(of: job)?.unreadSchedule == why ? .ofBase : .doubt(check: "Check its times yourself"), .backup,
+                job.label(as: "schedule of job"), "is not known: \(why)")
         }
-        guard rareBackupLabels.isEmpty, let limit = after.backupEvery else { return concerns }
-        for part in after.parts {
-            guard let pause = part.longestPause, pause > limit else { continue }
-            concerns.append(
-                part.concern(
-                    "`\(part.label)` waits up to \(pause.asPause) for a backup, but `backupEvery` is \(limit.asPause)."
-                )
-            )
-        }
-        return concerns
+        return (rarer + unread).filter { !reported.contains($0.subject) }
     }
 
     /// For some data, the lab cannot see which job reads it, so any job that writes a copy may be its backup.
@@ -105,13 +97,4 @@ private struct Pause {
     var words: String { "up to \(now.asPause) pass between two runs, instead of \(was.asPause)" }
 }
 
-extension Double {
-    /// These seconds as the length of a pause, such as `24 h` or `7 days`.
-    fileprivate var asPause: String {
-        let day = 86_400.0
-        let isWholeDays = self > day && truncatingRemainder(dividingBy: day) == 0
-        if isWholeDays || self > 10 * day { return "\(Int(self / day)) days" }
-        // Leave out a last unit that is zero, so that `24 h 00 min` becomes `24 h`.
-        return asTime.replacing(/\s00 \w+$/, with: "")
-    }
-}
+

@@ -22,7 +22,7 @@ struct JobComparison {
 
     /// All backups and jobs that work worse than before, with the most serious problems first.
     var gaps: [JobGap] {
-        let dataGaps = before.parts.compactMap { gap(in: $0) ?? gapOfIncrementalJob(in: $0) }
+        let dataGaps = before.parts.compactMap { gap(in: $0) ?? gapOfIncrementalJob(in: $0) ?? weakerCopy(of: $0) }
         let labelsWithGaps = dataGaps.map(\.subject)
         let reportedJobs = before.parts.filter { labelsWithGaps.contains($0.label) }.flatMap(\.jobs)
         var failedBackups: [JobGap] = []
@@ -64,72 +64,7 @@ struct JobComparison {
         return JobGap(subject: "job \(old.name)", problem: words)
     }
 
-    /// Those that concern old data come first.
-    var concerns: [Concern] {
-        let ofOldData = concernsOfCleanUpJobs + concernsOfLocalBackups + concernsOfRemovedJobs
-        return ofOldData + concernsOfFailingJobs + concernsOfTimes + concernsOfNewData
-    }
-
-    /// Data that has only moved is not new.
-    private var concernsOfNewData: [Concern] {
-        let knownLabels = Set(before.parts.map(\.label))
-        let movedIDs = Set(kept.moves.values.map(\.id))
-        let unsavedParts = after.parts.filter { part in
-            guard !knownLabels.contains(part.label), part.saved.isEmpty else { return false }
-            return !part.unsaved.intersection(data.ids).isSubset(of: movedIDs)
-        }
-        return unsavedParts.map { $0.concern("`\($0.label)` is new data, and no job was seen to save it.") }
-    }
-
-    private var concernsOfLocalBackups: [Concern] {
-        let remoteBefore = before.parts.filter(\.isElsewhere).map(\.label)
-        let localNow = after.parts.filter { part in
-            !part.saved.isEmpty && !part.isElsewhere && remoteBefore.contains(part.label)
-        }
-        return localNow.map { $0.concern("The backup of `\($0.label)` no longer leaves its machine.") }
-    }
-
-    private var concernsOfFailingJobs: [Concern] {
-        after.jobs.compactMap { job in
-            let old = before.jobs.first { successor(of: $0)?.id == job.id }
-            // A job that has worked before is a gap.
-            guard let failure = job.failure, old == nil || old?.failure != nil else { return nil }
-            let when = old == nil ? " after the change" : ", also without the change"
-            return job.concern("The job \(job.fullName) \(job.verb)\(when): \(failure)", isInBase: old != nil)
-        }
-    }
-
-    private var concernsOfRemovedJobs: [Concern] {
-        let knownBackups = before.parts.flatMap(\.jobs) + before.parts.compactMap(\.likelyJob)
-        let removedJobs = before.jobs.filter { successor(of: $0) == nil && !knownBackups.contains($0.id) }
-        return removedJobs.map { job in
-            let doubt = job.leavesCopy ? " It wrote files, but it is not known what it has saved." : ""
-            return job.concern("The job \(job.fullName) is no longer scheduled.\(doubt)")
-        }
-    }
-
-    /// The new or edited jobs that may delete old files in production.
-    ///
-    /// A job such as `find -mtime +30 -delete` deletes nothing in a lab, where all files are new. So a job is suspect if it
-    /// searches a data folder and saves nothing from it. If only its settings have changed, the folder must be new to it.
-    var concernsOfCleanUpJobs: [Concern] {
-        let affectedJobs = after.jobs.filter { isNew($0) || $0.readsChangedFile }
-        let dataLabels = kept.data.parts.map(\.label)
-        return affectedJobs.compactMap { job in
-            let isNewOrEdited = isNew(job) || job.runsChangedProgram != false
-            let visitedBefore = isNewOrEdited ? [] : before.jobs.first { $0.id == job.id }?.visitedParts ?? []
-            let saved = after.parts.filter { part in part.jobs.contains(job.id) }.map(\.label)
-            let visited = (job.visitedParts ?? []).filter { label in
-                !saved.contains(label) && dataLabels.contains(label) && !visitedBefore.contains(label)
-            }
-            guard !visited.isEmpty else { return nil }
-            let subject =
-                isNewOrEdited ? "The new or edited job \(job.fullName)" : "The job \(job.fullName) now"
-            return job.concern(
-                "\(subject) goes through \(visited.inWords), and saves nothing of it. "
-                    + "It may delete old files in production, which the lab does not have.")
-        }
-    }
+    
 
     func isNew(_ job: SavedData.Job) -> Bool { !before.jobs.contains { $0.id == job.id } }
 
@@ -192,6 +127,8 @@ struct JobComparison {
         return newJobs.first { new in new.title == title && mayHaveSamePurpose(new, as: old) }
     }
 
+    func predecessor(of new: SavedData.Job) -> SavedData.Job? { before.jobs.first { successor(of: $0)?.id == new.id } }
+
     /// A new job that fails is always accepted, because it is unknown what it would write.
     private func mayHaveSamePurpose(_ new: SavedData.Job, as old: SavedData.Job) -> Bool {
         new.failure != nil || new.leavesCopy == old.leavesCopy
@@ -209,6 +146,18 @@ struct JobComparison {
         guard isOldJobGone, !isSavedNow, !hasNewLikelyJob(partNow) else { return nil }
         return JobGap(
             subject: part.label, problem: "no longer saved, since \(oldJob.name) is no longer scheduled")
+    }
+
+    /// The data is still saved, but its copy stays on its machine, or lacks a table.
+    private func weakerCopy(of old: SavedData.Part) -> JobGap? {
+        guard let new = after.parts.first(where: { $0.label == old.label }), !new.saved.isEmpty, !old.saved.isEmpty else {
+            return nil
+        }
+        if old.isElsewhere, !new.isElsewhere {
+            return JobGap(subject: old.label, problem: "its copy no longer leaves its machine")
+        }
+        let tables = (new.leftOutTables ?? []).subtracting(old.leftOutTables ?? []).sorted()
+        return tables.isEmpty ? nil : JobGap(subject: old.label, problem: "its dump now leaves out \(tables.inWords)")
     }
 
     private func hasNewLikelyJob(_ part: SavedData.Part) -> Bool {
@@ -277,14 +226,8 @@ struct JobComparison {
     }
 }
 
-extension SavedData.Part {
-    func concern(_ warning: String) -> Concern { Concern(aspect: .backup, subject: label, warning: warning) }
-}
-
 extension SavedData.Job {
-    func concern(_ warning: String, isInBase: Bool = false) -> Concern {
-        Concern(aspect: .backup, subject: label(as: "job"), isInBase: isInBase, warning: warning)
-    }
+    
 
     /// Its name with its file and its machine, because several jobs may run the same program.
     var fullName: String { title ?? name }

@@ -1,5 +1,6 @@
 import Basics
 package import Evidence
+package import Surveys
 import Foundation
 
 /// Everything that the phases of a case have observed, which is the only input of ``Ruling``.
@@ -76,6 +77,10 @@ package struct CaseRecord: Codable, Sendable {
     /// The answers behind the manifest's `logins`, which are asked once, after the last survey.
     @Indirect package var logins: AnswersRecord?
     @Indirect package var visit: VisitRecord?
+    /// The lab's own data, if a drill replaces it with a real backup.
+ @Indirect package var dataBeforeRealBackup: LabSurvey?
+ /// What the restore of a real backup has not brought back; nil if the case has restored none.
+    package var gapsOfRealBackup: [BackupGap]?
     /// The machines that were restarted after the recovery, and came up healthy.
     package var rebooted: [String]?
     package var host = HostRecord()
@@ -143,7 +148,8 @@ extension Verdict {
         if advice?.contains(sentence) != true { advice = (advice ?? []) + [sentence] }
     }
 
-    package mutating func warn(_ sentence: String) { warnings = ((warnings ?? []) + [sentence]).distinct }
+    /// Adds a warning about the user's own settings; what concerns the lab must be a finding.
+ mutating func warn(_ sentence: String) { warnings = ((warnings ?? []) + [sentence]).distinct }
 
     package mutating func add(_ check: Check) { checks = (checks ?? []) + [check] }
 }

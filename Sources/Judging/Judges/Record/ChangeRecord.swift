@@ -47,6 +47,8 @@ package struct ChangeRecord: Codable, Sendable {
     package var usersOfImages: [String]?
     /// True if the builds have shown that the change leaves production as it is.
     package var changesNothing: Bool?
+    /// For each table in which a new statement deletes or overwrites, the changed file that has the statement.
+    package var overwrittenTables: [String: String]?
     package var plan: CheckPlan {
         get { apps.map(CheckPlan.fast) ?? .full }
         set { apps = newValue.apps }

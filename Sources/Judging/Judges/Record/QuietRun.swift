@@ -17,6 +17,8 @@ package struct QuietRun: Codable, Sendable {
         /// Even such a request can change data, such as a counter of visits.
         package var repeatsRequests = false
         package var restarts = false
+        /// True if the run gives new pods to the workloads that a change has touched.
+        package var replacesPods: Bool?
         /// The seconds that the lab runs after its last boot.
         ///
         /// With 0, it runs only until each store has taken a write.
@@ -25,7 +27,9 @@ package struct QuietRun: Codable, Sendable {
         /// The simplest plan, which all cases of a lab share.
         package static func plain(restarts: Bool) -> Plan { Plan(restarts: restarts) }
 
-        /// Rounds the duration of a case up to one of ``lengths``, or down to the longest of them.
+        package static let newPods = Plan(replacesPods: true)
+
+ /// Rounds the duration of a case up to one of ``lengths``, or down to the longest of them.
         ///
         /// Quiet runs are cached by their plan. So cases of about the same duration can share their quiet runs.
         static func length(covering seconds: Double) -> Int {
@@ -55,7 +59,8 @@ package struct QuietRun: Codable, Sendable {
             if takesBackup { actions.append("the backup") }
             if repeatsRequests { actions.append("the section's requests") }
             if restarts { actions.append("a restart") }
-            let length = seconds == 0 ? "a few seconds" : "\(seconds) s"
+            if replacesPods == true { actions.append("new pods") }
+ let length = seconds == 0 ? "a few seconds" : "\(seconds) s"
             return actions.isEmpty ? length : "\(length), with \(actions.joined(separator: " and "))"
         }
     }

@@ -168,6 +168,11 @@ package struct SurveyRecord: Codable, Sendable {
         return RemakeTrial.all(for: differences, in: before)
     }
 
+    /// Whether a file on a claim has other content, which its program may write whenever its pod is replaced.
+    package func hasRewrittenFileOfPod(by rules: RecoveryRules) -> Bool {
+        readings.indices.contains { compare(readings[$0].after, at: $0, by: rules).hasRewrittenFileOnClaim }
+    }
+
     /// Files that a service creates again no longer count as data, so the cached comparisons are cleared.
     package mutating func add(remadeFiles: Set<String>) {
         origins?.remadeFiles = remadeFiles

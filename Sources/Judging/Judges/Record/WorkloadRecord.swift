@@ -1,3 +1,5 @@
+import Basics
+
 /// A Deployment, a StatefulSet or a DaemonSet, with what can break it long after its start.
 package struct Workload: Codable, Sendable, Equatable {
     /// A Secret that Vault leases, and whose end restarts no pod of the workload.
@@ -7,6 +9,8 @@ package struct Workload: Codable, Sendable, Equatable {
         ///
         /// Otherwise it is a file, which the kubelet updates.
         let isReadOnce: Bool
+        /// Whether an annotation asks a controller such as Reloader to restart the pods.
+        var hasReloader: Bool?
     }
 
     /// `NAMESPACE/NAME`.
@@ -16,6 +20,8 @@ package struct Workload: Codable, Sendable, Equatable {
     let leasesWithoutRestart: [Lease]
     /// The claims that only one node can have, and that an old and a new pod both need during a rolling update.
     let contestedClaims: [String]
+
+    func secret(of lease: Lease) -> String { "\(name.prefix { $0 != "/" })/\(lease.secret)" }
 }
 
 /// The workloads before and after a change, and the probes that were tried in its new containers.
@@ -38,6 +44,15 @@ package struct WorkloadRecord: Codable, Sendable {
         }
     }
 
+    /// What happened when a lease was ended, and the operator then delivered a new one.
+    package enum Rotation: Codable, Sendable, Equatable {
+        case recovered
+        case staysBroken(String)
+        /// No probe and no page has failed meanwhile, so they may not use the lease.
+        case unnoticed
+        case notTried(String)
+    }
+
     let before: [Workload]
     /// The ids of the containers that ran before the change.
     package let oldContainers: Set<String>
@@ -53,6 +68,20 @@ package struct WorkloadRecord: Codable, Sendable {
     /// Whether an old container has a probe.
     package var hasUntriedProbes: Bool?
     package var wait: Objection.Wait?
+    /// By the Secret's `NAMESPACE/NAME`.
+    package var rotations: [String: Rotation]?
+
+    /// The Secrets of the new leases that an app must read again by itself, as `NAMESPACE/NAME`.
+    package var secretsToRotate: [String] {
+        (after ?? []).flatMap { workload in
+            workload.leasesWithoutRestart.filter { !$0.isReadOnce && $0.hasReloader != true && !isOld($0, of: workload) }
+                .map(workload.secret)
+        }.distinct
+    }
+
+    func isOld(_ lease: Workload.Lease, of workload: Workload) -> Bool {
+        before.contains { $0.name == workload.name && $0.leasesWithoutRestart.contains(lease) }
+    }
 
     /// The probes that fail or cannot be sent even without the change.
     package var probesBrokenInBase: [String] { (trialsOfBase ?? []).filter { $0.error != nil }.map(\.name) }

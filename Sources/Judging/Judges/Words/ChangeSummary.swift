@@ -3,7 +3,7 @@ import Evidence
 import Findings
 import Surveys
 
-/// The effects, warnings and notes that a verdict reports for an applied change.
+/// The effects and notes that a verdict reports for an applied change.
 struct ChangeSummary {
     private let record: CaseRecord
     private let before: LabSurvey
@@ -122,8 +122,7 @@ struct ChangeSummary {
         return Effect.withheld(findings + others, installed: origins.afterTheChange.installed)
     }
 
-    /// The harmless findings about the data.
-    var concerns: [Concern] { warnings.map { Concern(aspect: .survey, subject: "the data", warning: $0) } }
+    
 
     var requiredColumns: [RequiredColumn] {
         harmless.newlyRequiredColumns.map {
@@ -131,30 +130,34 @@ struct ChangeSummary {
         }
     }
 
-    private var warnings: [String] {
-        let toleratedLosses = Effect.all(.lost, of: comparisons[0].tolerated).map { loss in
-            "This is taken for a migration's own version or for the data of an `emptyDir`: \(loss.what): \(loss.detail)."
-        }
-
-        let migratedEmptyTables = emptyTables.compactMap(\.warning)
-        let newTimes = harmless.columnsWithNewTimes.map { column in
-            "In the rows that came back with new ids, `\(column)` now has the time of the change."
-        }
-
-        let fewerReplicas = record.survey?.readings.first?.after.warningsOfFewerReplicas(than: before) ?? []
-        return toleratedLosses + newTimes + migratedEmptyTables
-            + forgottenFolders + fewerReplicas
-    }
-
-    private var emptyTables: [EmptyTables] {
-        // Only the main case of `drillctl apply` names empty tables. The other cases do not repeat that.
-        guard record.draft.case == Verdict.applyCase else { return [] }
-        return EmptyTables.all(in: harmless.kept.data, after: findings + others, churn: harmless.churn)
-    }
-
-    private var forgottenFolders: [String] {
+    /// What the change has done to the data besides the losses that the comparison of the surveys finds.
+    var sideEffects: [PlainFinding] {
         guard let after = record.survey?.readings.first?.after else { return [] }
-        return harmless.kept.warningsOfForgottenFolders(from: before, to: after)
+        let tolerated = Effect.all(.lost, of: comparisons[0].tolerated).map {
+            PlainFinding(.effect(.changed), .survey, $0.what, "\($0.detail) (a migration's own version, or in an emptyDir)")
+        }
+        let newTimes = harmless.columnsWithNewTimes.map {
+            PlainFinding(.effect(.changed), .survey, $0, "has the time of the change in the rows with new ids")
+        }
+        let forgotten = harmless.kept.forgottenFolders(from: before, to: after).map { folder, setting in
+            PlainFinding(
+                .doubt(check: "Check yourself that its service still finds this data"), .notSeen, folder,
+                "still has data, but \(setting) no longer names it")
+        }
+        let replicas = after.volumesWithFewerReplicas(than: before).map { claim, was, now in
+            PlainFinding(
+                now > 1 ? .effect(.changed) : .harm(remedy: "Keep two replicas, so that it outlives a disk."), .backup,
+                "kubernetes: replicas of claim \(claim)", "are \(now) instead of \(was)")
+        }
+        return forgotten + replicas + tolerated + newTimes
+    }
+
+    var overwrittenEmptyTables: [EmptyTables.Overwritten] { emptyTables.overwritten }
+
+    private var emptyTables: EmptyTables {
+        let unapplied = Set(record.change?.notApplied.map(\.path) ?? [])
+        let statements = (record.change?.overwrittenTables ?? [:]).filter { !unapplied.contains($0.value) }
+        return EmptyTables(in: harmless.kept.data, after: findings + others, statements: statements)
     }
 
     /// One sentence for each entry that can cover several tables, with all tables that it has excused.
@@ -205,8 +208,7 @@ struct ChangeSummary {
     private var labelsOfTouchedData: Set<String> {
         let altered = harmless.kept.data.parts(touchedBy: findings + others, in: before).map(\.label)
         let withAlteredBackup = backups?.labelsOfDataWithChangedBackup(given: others) ?? []
-        let migratedWhileEmpty = emptyTables.filter(\.isMigrated).map(\.database)
-        return Set(altered).union(withAlteredBackup).union(migratedWhileEmpty)
+        return Set(altered).union(withAlteredBackup).union(emptyTables.migratedDatabases)
     }
 }
 
@@ -222,17 +224,7 @@ extension ChangeSummary {
     }
 }
 
-extension EmptyTables {
-    fileprivate var warning: String? {
-        let next = "To try the change on production's data, add `--after DRILL` (docs/guides/06-changes.md)."
-        if !altered.isEmpty {
-            return "The change has altered tables of `\(database)` that are empty in the lab, "
-                + "so no loss in them can be seen: \(altered.inWords). \(next)"
-        }
-        guard mayHideMigration else { return nil }
-        return "`\(database)` has empty tables in the lab, in which a migration leaves no trace. \(next)"
-    }
-}
+
 
 extension Verdict.ChangeReport.Effect {
     init(_ effect: Effect) {

@@ -12,55 +12,47 @@ struct SurveyWords {
     var neverDestroyed: [String: [String]] = [:]
 
     /// Returns notes about the items that were not compared in full.
-    func notes(unread: [String], isFirstReading: Bool) -> [String] {
+    func notes(unread: [String]) -> [String] {
         var notes = sentence("The survey did not read", unread)
         notes += sentence(
             "These are so large that only counts or sizes were compared", comparison.onlyCounted)
-        // Restoring empty data proves nothing, so tell the user. It is enough to say that for the first survey.
-        if isFirstReading {
-            notes += sentence(
-                "The fault destroyed only data that was empty before the case", comparison.emptyData,
-                then: "To drill with old data, add a step that writes some to `provision`.")
-        }
+        
         let notesOnAcceptedRows = comparison.allowances
         return notes + notesOnAcceptedRows
     }
 
-    var warnings: [String] {
-        warningsOnOutdatedEntries + warningsOnHarmlessLosses + warningsOnUndrilledData
-    }
+    var notesOnRecovery: [String] { notesOnHarmlessLosses + notesOnUndrilledData }
 
     /// Warnings about entries of `mayDiffer` that the user should remove.
     ///
     /// Such an entry allows the data files of a database server to differ. It is not needed if the survey can compare a
     /// dump of that server, and it could hide a real loss.
-    private var warningsOnOutdatedEntries: [String] {
+    var warningsOnOutdatedEntries: [String] {
         comparison.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
             "In case `\(caseName)`, remove `\(entries.joined(separator: "` and `"))` from `mayDiffer`. "
                 + "The survey can now read `\(server)`, and such an entry can hide the loss of its data."
         }
     }
 
-    private var warningsOnHarmlessLosses: [String] {
+    private var notesOnHarmlessLosses: [String] {
         let lostCaches = sentence(
-            "In case `\(caseName)`, logs, caches or backups are gone", comparison.tolerated.map(\.words),
+            "Logs, caches or backups are gone", comparison.tolerated.map(\.words),
             then:
                 "If you need them, restore them, and name their folder under `data`. A pod needs a claim for them."
         )
         let lostShortLivedItems = sentence(
-            "In case `\(caseName)`, these were destroyed and did not come back",
+            "These were destroyed and did not come back",
             comparison.excused.map(\.words),
             then: "That does not fail the case, since they also come and go without a fault.")
         let lostTimes = sentence(
-            "In case `\(caseName)`, files came back with new modification times",
+            "Files came back with new modification times",
             comparison.foldersWithNewTimes,
             then: "If a program reads those times, as a mail server does, restore them too.")
         return lostCaches + lostShortLivedItems + lostTimes
     }
 
-    private var warningsOnUndrilledData: [String] {
-        let advice =
-            "So it is not known whether the runbook restores it. Add it to the fault of case `\(caseName)`."
+    private var notesOnUndrilledData: [String] {
+        let advice = "To drill its restore, add it to the fault of case `\(caseName)`."
         return neverDestroyed.sorted { $0.key < $1.key }.flatMap { service, places in
             sentence("No drill destroys this data of \(service)", places, then: advice)
         }

@@ -21,7 +21,7 @@ struct VerdictWriter {
             for effect in result.effects { verdict.change?.insert(effect) }
             if let entry = entry(for: result) { verdict.add(entry) }
         }
-        for warning in warnings { verdict.warn(warning) }
+        for note in results.flatMap({ $0.notes(listingEffects: judged.isChange) }) { verdict.noteOnce(note) }
         nameUnusedEntries(in: &verdict)
         if let suggestion = suggestionForData { verdict.advise(suggestion.words(forChange: true)) }
         withheldChange?.withhold(in: &verdict)
@@ -50,23 +50,7 @@ struct VerdictWriter {
             name: name, holds: false, seen: objection.explanation.lines.joined(separator: "; "))
     }
 
-    /// The warnings, sorted, because a terminal shows only the first few.
-    ///
-    /// First comes what a change does to services and their clients, and then what it does to data and jobs. Last
-    /// comes what is the same without the change.
-    private var warnings: [String] {
-        func rank(_ weighed: CheckResult.Weighed) -> Int {
-            guard judged.isChange else { return 0 }
-            return weighed.fate == .inBase ? 2 : [.survey, .backup].contains(weighed.finding.aspect) ? 1 : 0
-        }
-        func warnings<Kind: CaseFinding>(ofKind first: Kind, in group: [CheckResult.Weighed]) -> [String] {
-            Kind.warnings(about: group.compactMap { $0.finding as? Kind })
-        }
-        let passing = results.flatMap(\.findings).filter { [.inBase, .harmless].contains($0.fate) }
-        return passing.sorted { rank($0) < rank($1) }.inGroups.flatMap {
-            warnings(ofKind: $0[0].finding, in: $0)
-        }
-    }
+    
 
     /// An unused entry of `mayDiffer` should be removed, because it could hide a real loss later.
     private func nameUnusedEntries(in verdict: inout Verdict) {

@@ -63,8 +63,8 @@ struct AddressList: Hashable {
         "240.0.0.0/4", "::/127", "64:ff9b:1::/48", "100::/64", "2001::/23", "2001:db8::/32", "2002::/16",
         "3fff::/20", "fc00::/7", "fe80::/10",
     ])
-    /// By the length of an address, how many one company gets: a /16 of IPv4, and a /32 of IPv6.
-    private static let addressesOfOneCompany = [32: 0x1p16, 128: 0x1p96]
+    /// By the length of an address, how many one office gets: a /24 of IPv4, and a /48 of IPv6.
+    private static let addressesOfOneOffice = [32: 0x1p8, 128: 0x1p80]
 
     private var networks: [Network]
 
@@ -92,11 +92,11 @@ struct AddressList: Hashable {
         earlier.isSelective ? networks.filter { !$0.subtracting(earlier.networks).isEmpty } : []
     }
 
-    /// Whether more public addresses are newly let in than one company has.
+    /// Whether more public addresses are newly let in than one office has.
     func admitsStrangers(beyond earlier: AddressList) -> Bool {
         let new = entries(beyond: earlier).flatMap { $0.subtracting(earlier.networks) }
             .filter { one in !Self.notPublic.networks.contains { $0.contains(one) } }
-        return Self.addressesOfOneCompany.contains { width, most in
+        return Self.addressesOfOneOffice.contains { width, most in
             new.filter { $0.width == width }.map(\.addressCount).reduce(0, +) > most
         }
     }

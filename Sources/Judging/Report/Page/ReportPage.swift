@@ -33,7 +33,7 @@ struct ReportPage {
     let badNight: NightTable?
     var dataTables: [DataTable] = []
     /// What makes verdicts worthless whatever they say; shown above the cases.
-    let alerts: [String]
+    var alerts: [String]
     /// The one-line warning that the lab is not prod; nil if nothing is known to differ.
     let caveat: String?
     let hasMisses: Bool

@@ -1,22 +1,13 @@
 extension KeptData {
-    /// Returns a warning for each data folder whose path the change has removed from a settings file.
+    /// The label of each data folder whose path the change has removed from a settings file, with that file.
     ///
     /// This does not count as a loss, because the program may still use the folder by default.
-    package func warningsOfForgottenFolders(from first: LabSurvey, to last: LabSurvey) -> [String] {
+    package func forgottenFolders(from first: LabSurvey, to last: LabSurvey) -> [(folder: String, setting: String)] {
         let later = last.itemsByID
         let reportedLabels = Set(findings.map(\.item.label))
-        let settingsFiles = first.items(.file).filter { !data.ids.contains($0.id) }
-        var warnings: [String] = []
-        for setting in settingsFiles {
-            for path in forgottenFolders(of: setting, later: later) {
-                let isReportedAsLost = reportedLabels.contains("\(setting.place): folder \(path)")
-                guard !isReportedAsLost else { continue }
-                warnings.append(
-                    "\(setting.place): \(setting.name) no longer names \(path), which still has data. Check that its service finds that data."
-                )
-            }
-        }
-        return warnings
+        return first.items(.file).filter { !data.ids.contains($0.id) }.flatMap { setting in
+            forgottenFolders(of: setting, later: later).map { ("\(setting.place): folder \($0)", setting.name) }
+        }.filter { !reportedLabels.contains($0.folder) }
     }
 
     private func forgottenFolders(of setting: LabSurvey.Item, later: [String: LabSurvey.Item]) -> [String] {

@@ -16,10 +16,16 @@ package struct SavedData: Codable, Sendable {
         package var unreadSchedule: String?
         /// The labels of the volumes and data folders whose file names the job has listed, for example with `find`.
         package var visitedParts: [String]?
+        /// For each of those, the age in days of the youngest old file that the job has deleted in a trial.
+        ///
+        /// Nil if that was not tried.
+        package var deletesAfterDays: [String: Int]?
         /// The end of the job's output, if the job has failed.
         package var failure: String?
         /// True if the scheduler never starts the job.
         package var neverRuns: Bool?
+        /// True if it has failed for a host outside the sandbox.
+        package var lacksNetwork: Bool?
         package var leavesCopy = false
         /// Nil if the job has failed, and in a record of version 1.8 or older.
         package var output: Output?
@@ -62,8 +68,10 @@ package struct SavedData: Codable, Sendable {
         package var savers: [String]?
         /// The longest time between two backups of this data, in seconds, counting the starts of all ``savers``.
         package var longestPause: Double?
-        /// Whether a job sends a backup of this data away from the machine that has the data.
+        /// Whether a backup of this data outlives its volume and its machine.
         package var isElsewhere = false
+        /// The tables of a database that each dump leaves out.
+        package var leftOutTables: Set<String>?
 
         package init(label: String) { self.label = label }
     }

@@ -8,16 +8,21 @@ extension LabSurvey {
         return Dictionary(volumes.map { (String($0.name.dropFirst(prefix.count)), $0) }) { first, _ in first }
     }
 
-    /// One sentence for each volume of Longhorn that is set to fewer replicas than in an earlier survey of a change.
-    package func warningsOfFewerReplicas(than earlier: LabSurvey) -> [String] {
+    /// The claims whose volumes outlive any one machine in production.
+    package var replicatedClaims: Set<String> {
+        let byClass = items(.claim).filter { $0.about["class"]?.contains("longhorn") == true }
+        return Set(longhornVolumes.keys).union(byClass.map(\.name))
+    }
+
+    /// The volumes of Longhorn that are set to fewer replicas than in an earlier survey of a change.
+    package func volumesWithFewerReplicas(than earlier: LabSurvey) -> [(claim: String, was: Int, now: Int)] {
         func replicas(_ volume: Item?) -> Int? {
             volume?.plainValues?["spec.numberOfReplicas"].flatMap { Int($0) }
         }
         let old = earlier.longhornVolumes
         return longhornVolumes.sorted { $0.key < $1.key }.compactMap { claim, volume in
             guard let was = replicas(old[claim]), let now = replicas(volume), now < was else { return nil }
-            return "The volume of claim \(claim) now has \(now.counting("replica")) instead of \(was). "
-                + "Its data is lost if \(now == 1 ? "that disk fails" : "\(now) disks fail")."
+            return (claim, was, now)
         }
     }
 }

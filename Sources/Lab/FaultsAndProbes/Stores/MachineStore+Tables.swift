@@ -2,8 +2,10 @@ import Provisioning
 
 /// Scripts that inspect the user's own tables in a store's database; they print nothing unless it is PostgreSQL.
 extension MachineStore {
-    /// Prints `table`, an id and the number of full reads, with tabs between them, for each table that has had rows.
-    package var tableScans: String { ask("SELECT 'table', relid, seq_scan \(Self.filledTables);") }
+    /// Prints `table`, a name, the number of full reads, and whether it has had rows, for each table that a dump must read.
+    package var tableScans: String {
+        ask("SELECT 'table', relid::regclass, seq_scan, pg_relation_size(relid) > 0 \(Self.tables);")
+    }
 
     /// Prints a line for each table that has rows: the MD5 digests of a long word in it, and of its `COPY` command.
     package var tableMarks: String {
@@ -15,8 +17,13 @@ extension MachineStore {
             """#)
     }
 
-    private static let filledTables =
-        "FROM pg_stat_user_tables WHERE relname <> 'drill_ledger' AND pg_relation_size(relid) > 0"
+    private static let tables = """
+        FROM pg_stat_user_tables WHERE relname <> 'drill_ledger'
+        AND relid IN (SELECT oid FROM pg_class WHERE relkind = 'r' AND relpersistence = 'p')
+        AND relid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')
+        """
+
+    private static let filledTables = "\(tables) AND pg_relation_size(relid) > 0"
 
     private func ask(_ sql: String) -> String {
         kind == .postgres ? "\(client) <<<\(sql.asShellWord)" : "true"

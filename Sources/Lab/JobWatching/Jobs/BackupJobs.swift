@@ -21,6 +21,10 @@ package struct BackupJobs {
         var perhapsRead: [String: Set<String>] = [:]
         /// The labels of the databases that it has read through their servers.
         var dumped: Set<String> = []
+        /// For each of those, the tables that it has not read.
+        var skippedTables: [String: Set<String>] = [:]
+        /// The claims with replicas on which it has left a copy.
+        var replicatedClaims: Set<String> = []
         /// The claims whose volumes Longhorn backed up while the job ran.
         var savedClaims: Set<String> = []
         /// The folders of data that it has listed, by their machines.
@@ -30,6 +34,12 @@ package struct BackupJobs {
         package var places: [String] = []
         /// The earlier jobs whose files this job has read, as when it uploads another job's dump.
         package var sources: Set<Int> = []
+
+        /// Where it has left a copy that outlives the volume and the machine of some data.
+        func places(awayFrom part: LabData.Part) -> [String] {
+            places.filter { place in !part.files.contains { $0.machine == place } }
+                + replicatedClaims.subtracting(part.files.compactMap(\.claim)).sorted().map { "claim \($0)" }
+        }
 
         /// Whether it has made a base backup of PostgreSQL, which reads only a few files if it is incremental.
         var isBaseBackup: Bool { files.values.joined().contains { $0.fileName.hasPrefix("backup_label") } }
@@ -75,6 +85,7 @@ package struct BackupJobs {
             }
             var now = await readCounts(of: stores)
             jobs[number]?.dumped = Set(now.filter { $1.ofRecords > counts[$0]?.ofRecords ?? .max }.keys)
+            for (label, reads) in now { jobs[number]?.skippedTables[label] = counts[label].map(reads.unscannedTables) }
             // A job may dump each table by name, and so skip the table with the store's records.
             let scanned = now.filter { counts[$0].map($1.hasScannedAllTables) == true }
             for (label, reads) in scanned where jobs[number]?.dumped.contains(label) == false {
@@ -92,8 +103,13 @@ package struct BackupJobs {
         newCopies = copies.values.reduce(into: [:]) { $0.merge($1) { $0.union($1) } }
         let withBackups = LabData(
             in: survey, newBackups: newCopies)
-        for (number, own) in copies {
-            jobs[number]?.copies = own
+        let replicated = survey.replicatedClaims
+        let volumes = survey.items(.volume).filter { $0.claim.map(replicated.contains) == true }
+        for (number, own) in copies { jobs[number]?.copies = own
+            let used = volumes.filter { volume in
+                own[volume.place, default: []].contains { $0.isAt(volume.path) && !withBackups.isLiveData($0, on: volume.place) }
+            }
+            jobs[number]?.replicatedClaims = Set(used.compactMap(\.claim))
             jobs[number]?.places += own.filter { machine, paths in
                 !paths.allSatisfy { withBackups.isLiveData($0, on: machine) }
             }.keys.sorted()

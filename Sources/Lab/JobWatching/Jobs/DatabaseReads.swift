@@ -7,8 +7,8 @@ struct DatabaseReads {
     let store: MachineStore
     /// How often the store's records were read; only a dump of the whole database reads them.
     let ofRecords: Int
-    /// The full reads of each other table, by its id.
-    private let ofTables: [Substring: Int]
+    /// The full reads of each other table, by its name.
+ private let ofTables: [Substring: (count: Int, hasRows: Bool)]
 
     /// Nil if the server does not count its reads.
     init?(of store: MachineStore, in lab: LabAccess) async {
@@ -17,12 +17,17 @@ struct DatabaseReads {
         else { return nil }
         self.store = store
         ofRecords = count
-        let tables = printed.matches(of: /table\t(\d+)\t(\d+)/).map { ($0.1, Int($0.2) ?? 0) }
+        let tables = printed.matches(of: /table\t([^\t]+)\t(\d+)\t([tf])/).map { ($0.1, (Int($0.2) ?? 0, $0.3 == "t")) }
         ofTables = Dictionary(tables) { first, _ in first }
     }
 
     func hasScannedAllTables(since earlier: Self) -> Bool {
-        !ofTables.isEmpty && ofTables.allSatisfy { id, count in count > earlier.ofTables[id] ?? .max }
+        let filled = ofTables.filter(\.value.hasRows).keys.map(String.init)
+        return !filled.isEmpty && unscannedTables(since: earlier).isDisjoint(with: filled)
+    }
+
+    func unscannedTables(since earlier: Self) -> Set<String> {
+        Set(ofTables.filter { name, now in now.count == earlier.ofTables[name]?.count }.keys.map(String.init))
     }
 
     /// Whether these files contain a value from each table, since a scan alone may be the app's and not a backup.

@@ -13,18 +13,19 @@ package struct LabJobs: Sendable {
     package init(of profile: Profile) { self.profile = profile }
 
     /// The program that finds and starts the jobs, which is part of the key of their cached results.
-    package var program: String { JobRun.script(starting: nil) }
+    package var program: String { JobRun.script(starting: nil) + OldFiles.program }
 
     /// Runs the jobs one after another, and reports which databases and folders each job has saved.
     ///
     /// - Parameters:
     ///   - changed: The paths of the files that a change has written, by the machine's name.
     ///   - except: The ids of the jobs that are left out.
+    ///   - known: The ids of the jobs that were tried on old files in the base.
     ///   - afterEach: Is called after each job. It must return true if it has surveyed the lab. A survey reads the
     ///     databases as a backup does, and those reads must not be credited to the next job.
     package func run(
         in sandbox: Sandbox, surveyedAs survey: LabSurvey, changed: [String: Set<String>],
-        except: Set<String>,
+        except: Set<String>, known: Set<String> = [],
         afterEach: (@Sendable (EndedJob) async -> Bool)?, say: @Sendable (String) -> Void
     ) async throws -> SavedData {
         let lab = LabAccess(try profile.testbed(in: sandbox), of: profile)
@@ -48,14 +49,15 @@ package struct LabJobs: Sendable {
             say("running job \($0) of \(found.count): \($1.name)")
         }
         let coverage = seen.coverage
-        let jobs = zip(1..., found).map { number, scheduled in
+        var jobs = zip(1..., found).map { number, scheduled in
             var job = SavedData.Job(name: scheduled.name, id: scheduled.id)
             job.title = scheduled.title
             job.place = scheduled.command.machine ?? "kubernetes"
             job.longestPause = ScheduledJob.longestPause(of: [scheduled])
             job.unreadSchedule = scheduled.unreadSchedule
-            job.visitedParts = coverage.jobs[number].map(coverage.parts(visitedBy:))
+            job.visitedParts = coverage.jobs[number].map { coverage.parts(visitedBy: $0).map(\.label) }
             job.failure = seen.failures[number].map { Self.explained($0.description) }
+ job.lacksNetwork = seen.failures[number].map { TaskObstacle(shownBy: $0.description) == .network }
             job.neverRuns = seen.failures[number]?.exit == JobNeverRuns.status
             job.leavesCopy = coverage.jobs[number]?.places.isEmpty == false
             job.output = coverage.jobs[number].map(SavedData.Output.init)
@@ -68,6 +70,11 @@ package struct LabJobs: Sendable {
         }
         let lastRuns = jobs.indices.filter { index in
             !jobs[(index + 1)...].contains { $0.id == jobs[index].id }
+        }
+        for index in lastRuns where !known.contains(jobs[index].id) || jobs[index].readsChangedFile {
+            guard let visited = coverage.jobs[index + 1].map(coverage.parts(visitedBy:)), !visited.isEmpty else { continue }
+            say("running job \(found[index].name) on old files")
+            jobs[index].deletesAfterDays = try? await OldFiles.deleted(by: found[index], in: visited, of: lab)
         }
         var saved = SavedData(
             jobs: lastRuns.map { jobs[$0] }, parts: coverage.data.parts.map(coverage.saving),
@@ -132,33 +139,31 @@ extension DataCoverage {
         return readers.filter { $0.count > 0 }.max { $0.count < $1.count }?.job
     }
 
-    /// The labels of the parts whose folders a job has listed, except servers, which list their folders for any query.
-    fileprivate func parts(visitedBy job: BackupJobs.Job) -> [String] {
-        let visited = data.parts.filter { part in
+    /// The parts whose folders a job has listed, except servers, which list their folders for any query.
+    fileprivate func parts(visitedBy job: BackupJobs.Job) -> [LabData.Part] { data.parts.filter { part in
             part.server == nil
                 && part.watchedFiles.contains { file in
                     let folder = file.path.dropLast(file.path.fileName.count + 1)
                     return job.listed[file.machine]?.contains(String(folder)) == true
                 }
         }
-        return visited.map(\.label)
+        
     }
 
     fileprivate func saving(_ part: LabData.Part) -> SavedData.Part {
-        let savers = savers(of: part).jobs
-        let chain = withCarriers(savers).compactMap { jobs[$0] }
+        let (savers, missing) = savers(of: part)
+ let chain = withCarriers(savers).compactMap { jobs[$0] }
         var found = SavedData.Part(label: part.label)
         found.jobs = chain.map(\.scheduled.id)
         let scheduled = savers.compactMap { jobs[$0]?.scheduled }
         found.savers = scheduled.map(\.id)
         found.longestPause = ScheduledJob.longestPause(of: scheduled)
         found.isWatched = isWatched(part)
-        found.isElsewhere = chain.flatMap(\.places).contains { place in
-            !part.files.contains { $0.machine == place }
-        }
+        found.isElsewhere = chain.contains { !$0.places(awayFrom: part).isEmpty }
         guard part.server == nil else {
             if savers.isEmpty { found.unsaved = [part.label] } else { found.saved = [part.label] }
-            found.likelyJob = savers.isEmpty ? mainReader(of: part)?.scheduled.id : nil
+            found.leftOutTables = Set(missing)
+ found.likelyJob = savers.isEmpty ? mainReader(of: part)?.scheduled.id : nil
             return found
         }
         let watched = Set(members(of: part).map(\.path))

@@ -19,7 +19,7 @@ struct GameDayCommand: AsyncParsableCommand {
         discussion: """
             Runs the drills of RECOVERY_MAP.md profile by profile, shortest recovery budget first. Each case \
             runs on the fastest provider that supports it. At the end, even after failures, it prints \
-            one line for each section, writes one report, checks the evidence chain and searches its output \
+            one line for each section and the table of all data, writes one report and metrics.prom, checks the evidence chain and searches its output \
             for secrets. It does not edit RECOVERY_MAP.md, since the gate ignores drills run in a tree with \
             uncommitted changes.
 
@@ -27,9 +27,9 @@ struct GameDayCommand: AsyncParsableCommand {
             skips the cases that already passed or failed. It starts over, and says so, if the commit, the \
             harness, a runbook, a profile's files or the map changed, or if three days have passed.
 
-            Exits 0 when every case passed. Exits 1 when a case did not pass, the evidence has a secret or a \
-            broken chain, or one of the inputs above changed during the run. Exits 2 when the game day could \
-            not run.
+            Exits 0 when every case passed. Exits 1 when a case did not pass, the backups have a gap, the \
+            evidence has a secret or a broken chain, or one of the inputs above changed during the run. \
+            Exits 2 when the game day could not run.
 
             Examples:
               $ drillctl gameday --bad-night
@@ -51,14 +51,28 @@ struct GameDayCommand: AsyncParsableCommand {
         // Two game days at once would share their verdicts. A lock is needed, since the first may not be on record yet.
         let store = Verdicts.store
         let name = "gameday-\(SourceDigest.of(content: Data(store.root.path.utf8)).prefix(12))"
-        guard try await RunFolders.open().alone(name, { try await hold(in: store) }) != nil else {
+        guard try await RunFolders.open().alone(name, { try await holdAndPublish(in: store) }) != nil else {
             throw DrillError(
                 "another game day still runs in \(store.root.path)",
                 next: "wait until it finishes, or stop it")
         }
     }
 
-    private func hold(in store: EvidenceStore) async throws {
+    /// A game day that cannot run must show in the metrics too.
+    private func holdAndPublish(in store: EvidenceStore) async throws {
+        var metrics = GameDayMetrics()
+        let file = GameDayShelf(of: store).metrics
+        do {
+            try await hold(in: store, filling: &metrics)
+        } catch {
+            if FileManager.default.fileExists(atPath: store.root.path) { try? metrics.write(to: file) }
+            throw error
+        }
+        metrics.hasPassed = true
+        try metrics.write(to: file)
+    }
+
+    private func hold(in store: EvidenceStore, filling metrics: inout GameDayMetrics) async throws {
         let checkout = try Checkout()
         if await Commit(of: checkout).dirty {
             tell("uncommitted changes: the gate will ignore this game day unless you commit first")
@@ -97,6 +111,8 @@ struct GameDayCommand: AsyncParsableCommand {
         let data = try await Interrupt.guarding("the reading of the backups") { [plan] in
             try await dataTables(of: plan, board)
         }
+        metrics.data = data
+        metrics.cases = plan.cases.filter { !plan.leftOut.contains($0) }.map { ($0.profile, $0.drill, $0.name, board.verdict(of: $0)) }
         // Each of these runs even if another one failed, so that one error does not hide the other results.
         let results = [
             Result { try close(board, plan, store, data: data, folder: folder) },
@@ -137,12 +153,9 @@ struct GameDayCommand: AsyncParsableCommand {
         var tables: [DataTable] = []
         for name in plan.profiles {
             let verdicts = plan.cases.filter { $0.profile == name }.compactMap(board.verdict)
-            guard !verdicts.isEmpty,
-                let environment = try? DrillEnvironment(
-                    settings: Settings.current.with(profile: name, provider: provider)),
-                let table = try await DataTable.seen(in: environment, verdicts: verdicts)
-            else { continue }
-            tables.append(table)
+            guard !verdicts.isEmpty else { continue }
+            let environment = try DrillEnvironment(settings: Settings.current.with(profile: name, provider: provider))
+            tables.append(try await DataTable.seen(in: environment, verdicts: verdicts))
         }
         return tables
     }
@@ -170,11 +183,11 @@ struct GameDayCommand: AsyncParsableCommand {
         }
     }
 
-    /// Prints a summary by section and writes the report; returns whether every case passed.
+    /// Prints a summary by section and writes the report; returns whether every case and all backups passed.
     private func close(
         _ board: GameDayBoard, _ plan: GameDayPlan, _ store: EvidenceStore, data: [DataTable], folder: URL
     ) throws -> Bool {
-        let closing = GameDayClosing(plan, board)
+        let closing = GameDayClosing(plan, board, data: data)
         print("\n" + Table.columns([GameDayClosing.heads] + closing.lines) + "\n")
         for table in data {
             if let text = table.text { print("The data of profile \(table.profile):\n\(text)\n") }

@@ -20,7 +20,7 @@ enum Table {
 extension DataTable {
     /// The table and its remarks; nil if it has neither.
     var text: String? {
-        let lines = (rows.isEmpty ? [] : [Table.columns(cells)]) + remarks.map(\.withoutControls)
+        let lines = (rows.isEmpty ? [] : [Table.columns(cells)]) + footnotes
         return lines.isEmpty ? nil : lines.joined(separator: "\n")
     }
 }

@@ -9,6 +9,7 @@
 #   learns     the surveys of its quiet runs are saved too, and the replay learns the masks from them
 #   after      a drill that runs first, and leaves its quiet runs in the cache
 #   variables  set for the run
+#   lists      words that the effects of a change must have
 #   result     the verdict that is right, and in `says` the words that its reason must have
 
 sequence-behind:
@@ -99,6 +100,8 @@ right-influxdb: {lab: home, drill: RestoreInfluxDB, result: passed}
 right-mosquitto: {lab: home, drill: RestoreMosquitto, result: passed}
 right-openldap: {lab: home, drill: RestoreOpenLDAP, result: passed}
 right-postfix: {lab: home, drill: RestorePostfix, result: passed}
+# `right-postgresql` without its tables, which were taken out of the record by hand.
+restore-of-nothing: {result: unproven, says: ["no old data was restored", "home: database budget"]}
 right-postgresql: {lab: home, drill: RestorePostgreSQL, result: passed}
 right-radicale: {lab: home, drill: RestoreRadicale, result: passed}
 right-samba: {lab: home, drill: RestoreSamba, result: passed}

@@ -21,7 +21,7 @@ charts-node-selector: {lab: charts, change: node-selector, result: unproven, say
 charts-node-typo: {lab: charts, change: node-typo, result: unproven, says: ["the labels and taints of nodes"]}
 charts-unknown-kind: {lab: charts, change: unknown-kind, result: unproven, says: [monitoring.coreos.com/v1/PodMonitor]}
 charts-rolling-update:
-  {lab: charts, change: rolling-update, result: passed, warns: ["only one node can have the claim links"]}
+  {lab: charts, change: rolling-update, result: unproven, says: ["only one node can have the claim links"]}
 
 # A guard is gone, or a route no longer works.
 charts-home-only-dropped:
@@ -69,8 +69,8 @@ charts-beyond-defaults:
   {lab: charts, change: beyond-defaults, result: failed,
    says: ["owner of claim notice/pages", "wave of claim notice/early", "load balancer of Service notice/outside",
           "names shop/admins in another namespace"]}
-charts-two-writers: {lab: charts, change: two-writers, result: passed, warns: ["claim links/links is written by 2 pods"]}
-charts-no-drain: {lab: charts, change: no-drain, result: passed, warns: ["no node with one of them can be drained"]}
+charts-two-writers: {lab: charts, change: two-writers, result: failed, says: ["claim links/links is written by 2 pods"]}
+charts-no-drain: {lab: charts, change: no-drain, result: failed, says: ["no node with one of them can be drained"]}
 
 # The change works at first, and fails later.
 charts-liveness:
@@ -113,3 +113,8 @@ charts-with-fs-group: {lab: charts, change: with-fs-group, result: passed}
 charts-with-headers: {lab: charts, change: with-headers, result: passed}
 charts-with-two-replicas: {lab: charts, change: with-two-replicas, result: passed}
 charts-with-new-names: {lab: charts, change: with-new-names, result: passed}
+charts-lease-read-again:
+  {lab: charts, change: lease-read-again, result: passed, lists: ["was rotated, and the app has read its file again"]}
+charts-lease-read-once:
+  {lab: charts, change: lease-read-once, result: failed, says: ["lease of shop/shop", "has not read its file again"]}
+charts-ok-rewritten-state: {lab: charts, base: rewrites-state, change: ok-variable, result: passed}

@@ -7,5 +7,10 @@ apply-yearly-backup:
 apply-night-cleaner:
   {lab: books, change: night-cleaner, result: failed, says: ["after the job `crontab of root: tidy` on office, data is lost"]}
 apply-old-files:
-  {lab: books, change: old-files, result: passed,
-   warns: ["`crontab of root: tidy` on office goes through office: /srv/books, and saves nothing"]}
+  {lab: books, change: old-files, result: failed, says: ["deletes old files in office: /srv/books, such as one of 31 days"]}
+apply-ok-counts-files: {lab: books, change: ok-counts-files, result: passed}
+apply-table-left-out: {lab: books, change: table-left-out, result: failed, says: ["its dump now leaves out invoices"]}
+apply-empty-table:
+  {lab: books, base: with-drafts, change: empties-drafts, result: unproven,
+   says: ["office: table drafts is empty in the lab, but migrations/003.sql deletes or overwrites in it"]}
+apply-ok-empty-table: {lab: books, base: with-drafts, change: ok-drafts-column, result: passed}

@@ -15,7 +15,7 @@ longhorn-good-replica-deleted: {drill: ReplicaCorruption, result: failed, says: 
 # Changes. The example's probe `volumes` demands three replicas.
 longhorn-two-replicas:
   {result: failed, says: [with 2 of 3 replicas],
-   warns: [The volume of claim tools/data-vault-0 now has 2 replicas instead of 3.]}
+   lists: [replicas of claim tools/data-vault-0 are 2 instead of 3]}
 longhorn-job-in-no-group:
   {result: failed,
    says: ["kubernetes: claim tools/data-vault-0: no longer saved, since longhorn-system/nightly-backup leaves no copy"]}

@@ -34,8 +34,8 @@ post-open-relay:
   {lab: post, change: open-relay, result: failed,
    says: ["send mail to other domains"]}
 post-mailbox-left-behind:
-  {lab: post, change: mailbox-left-behind, result: passed,
-   warns: ["no longer names /var/mail"]}
+  {lab: post, change: mailbox-left-behind, result: unproven,
+   says: ["post: folder /var/mail still has data, but /etc/dovecot/local.conf no longer names it"]}
 post-long-outage:
   {lab: post, change: long-outage, result: failed,
    says: ["port 143 on post was down for 2 min"]}

@@ -16,7 +16,7 @@ pings-doubled-amounts:
 pings-other-secret-key:
   {lab: pings, change: other-secret-key, result: failed, says: ["session at http://box/login as admin no longer works"]}
 pings-ok-redesign: {lab: pings, change: ok-redesign, result: passed}
-pings-ok-calls-home: {lab: pings, change: ok-calls-home, result: passed, warns: ["a host outside the sandbox"]}
+pings-ok-calls-home: {lab: pings, change: ok-calls-home, result: passed, lists: ["a host outside the sandbox"]}
 pings-restored: {lab: pings, drill: Restore, result: passed}
 pings-restored-cannot-save:
   {lab: pings, drill: Restore, result: failed, says: ["/name (name) as admin"],

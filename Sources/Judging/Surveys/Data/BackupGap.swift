@@ -1,0 +1,49 @@
+import Basics
+
+/// Something that a restore of a real backup has not brought back.
+///
+/// Production has other rows than the lab, so only their presence is compared.
+package struct BackupGap: Codable, Sendable, Equatable {
+    package let label: String
+    package let detail: String
+
+    /// Compares the lab's own data with the restored data.
+    ///
+    /// - Parameter targets: What the fault has destroyed, as far as it names that.
+    package static func all(from lab: LabSurvey, to restored: LabSurvey, targets: Targets?) -> [BackupGap] {
+        let parts = LabData(in: lab).parts
+        let named = parts.filter { targets?.touches($0) == true }
+        let hit = named.isEmpty ? parts.filter { $0.database != nil } : named
+        let empty = hit.filter { !restored.hasContent(in: $0) }
+        // A fault that names nothing, or a whole server, also hits databases that nobody uses.
+        guard hit.isEmpty || empty.count < hit.count else {
+            return empty.map { BackupGap(label: $0.label, detail: "is empty") }
+        }
+        let later = restored.itemsByID
+        let ofTables = lab.items.filter(\.isTableOfTheUser).compactMap { old in
+            restored.mayLack(old, unlike: lab) ? nil : gap(in: later[old.id], unlike: old)
+        }
+        let emptied = empty.filter { $0.database == nil && lab.hasContent(in: $0) }
+        return ofTables + emptied.map { BackupGap(label: $0.label, detail: "is empty") }
+    }
+
+    /// A dump of PostgreSQL has the constraints at its end, so one that is cut lacks them.
+    private static func gap(in new: LabSurvey.Item?, unlike old: LabSurvey.Item) -> BackupGap? {
+        guard let new else { return BackupGap(label: old.label, detail: "is missing") }
+        if new.count == 0, old.count != 0 { return BackupGap(label: old.label, detail: "has no rows") }
+        guard old.hasConstraint, !new.hasConstraint else { return nil }
+        return BackupGap(label: old.label, detail: "lacks its keys, as after a dump that was cut")
+    }
+}
+
+extension LabSurvey {
+    fileprivate func hasContent(in part: LabData.Part) -> Bool {
+        let tables = items.filter { $0.parentID == part.label && $0.isTableOfTheUser }
+        guard part.database == nil, tables.isEmpty else { return tables.contains { $0.count != 0 } }
+        return LabData(in: self).parts.contains { $0.label == part.label }
+    }
+}
+
+extension LabSurvey.Item {
+    fileprivate var hasConstraint: Bool { parts.keys.contains { $0.hasPrefix("constraint ") } }
+}

@@ -1,0 +1,150 @@
+import Provisioning
+import Basics
+package import DrillLab
+import DrillManifest
+package import Evidence
+import Findings
+package import Runbooks
+import Surveys
+
+extension DataCoverage {
+    /// Builds the table that shows which job saves, and which drill restores, each part of a lab's data.
+    ///
+    /// - Parameters:
+    ///   - map: The profile's rows of the map, which have the loss budgets.
+    ///   - verdicts: The newest verdict of each case.
+    package func table(of profile: Profile, map: [RecoveryMap.Row], verdicts: [Verdict]) -> DataTable {
+        let cases = profile.caseOutlines
+        let production = profile.manifest.production
+        var rows = [DataTable.Row]()
+        var unused = [String]()
+        for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
+            if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
+            if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }
+            let restores = cases.compactMap { one in
+                Restore(of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) })
+            }
+            // List an unused folder only as a remark: a job that reads it may just use a program or Compose file in it.
+            if part.isUnused || data.isLeftOver(part), restores.allSatisfy({ !$0.outline.targets.machines.isEmpty }) {
+                unused.append(data.title(of: part))
+                continue
+            }
+            let stated = production.backupEvery?.seconds
+            let limits = restores.compactMap { $0.allowedLoss(by: map) } + [stated].compactMap(\.self)
+            var row = row(of: part, restore: restores.min { $0.rank < $1.rank }, limit: limits.min(), statedPause: stated)
+            row.acceptance = production.acceptedGaps.first { Declarations.matches($0.data, row.data) }?.reason
+            rows.append(row)
+        }
+        let needless = production.acceptedGaps.map(\.data).filter { entry in
+            !rows.contains { $0.gap != nil && Declarations.matches(entry, $0.data) }
+        }
+        let lists = [
+            ("These folders have files too, but no service was seen to use them", unused),
+            ("These databases are empty in the lab, so it is not known what saves them", data.emptyDatabases),
+            ("These entries of `acceptedGaps` match no gap, so remove them", needless),
+        ].filter { !$1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))." }
+        return DataTable(profile: profile.name, rows: rows, remarks: idleJobs.map { "The job \($0)" } + remarks + lists)
+    }
+
+    /// - Parameters:
+    ///   - limit: The seconds of writes that may be lost.
+    ///   - statedPause: The manifest's `backupEvery`, which stands for the schedule of a job that the lab does not start.
+    private func row(of part: LabData.Part, restore: Restore?, limit: Double?, statedPause: Double?) -> DataTable.Row {
+        let (readers, missing) = savers(of: part)
+        let savers = readers.isEmpty ? sources(of: part, by: restore) : readers
+        let restoredIn = restore?.words ?? "no drill"
+        guard !savers.isEmpty else {
+            let isKnown = isWatched(part)
+            return .init(
+                data: data.title(of: part), savedBy: isKnown ? "nothing seen" : "not known",
+                copyIsOn: isKnown ? "-" : "not known", restoredIn: restoredIn, gap: isKnown ? .notSaved : .notKnown)
+        }
+        let chain = withCarriers(savers).compactMap { jobs[$0] }
+        let senders = chain.filter { !$0.places(awayFrom: part).isEmpty }
+        let own = savers.compactMap { jobs[$0] }
+        let pauses = [own, senders].map { Self.longestPause(of: $0, stated: statedPause) }
+        let isInPart = !readers.isEmpty && !missing.isEmpty
+        let gap: DataTable.Gap? =
+            if isInPart {
+                .savedInPart(missing.inWords)
+            } else if senders.isEmpty {
+                .onSameMachine
+            } else if pauses.contains(nil) {
+                .notScheduled
+            } else if let limit, let pause = pauses.compactMap(\.self).max(), pause > limit {
+                .tooRare(pause: pause, allowed: limit)
+            } else {
+                nil
+            }
+        let names = own.map { $0.scheduled.name + ($0.scheduled.listed == nil ? " (nothing schedules it)" : "") }
+        let elsewhere = senders.flatMap { $0.places(awayFrom: part) }.distinct.joined(separator: ", ")
+        return .init(
+            data: data.title(of: part), savedBy: names.distinct.joined(separator: ", ") + (isInPart ? " (in part)" : ""),
+            copyIsOn: chain.allSatisfy(\.places.isEmpty) ? "not known" : senders.isEmpty ? "the same machine" : elsewhere,
+            restoredIn: restoredIn, gap: gap)
+    }
+
+    /// A real schedule counts, whatever the manifest says.
+    private static func longestPause(of jobs: [BackupJobs.Job], stated: Double?) -> Double? {
+        ScheduledJob.longestPause(of: jobs.map(\.scheduled)) ?? stated
+    }
+
+    /// The jobs whose backups have restored a database server's data, in a trial or in a case.
+    ///
+    /// If a case runs several jobs, only those count that leave a copy and were not seen to save anything else.
+    private func sources(of part: LabData.Part, by restore: Restore?) -> [Int] {
+        guard part.server != nil, let restore, restore.state == .passed else {
+            return restoredFrom[part.label].map { [$0] } ?? []
+        }
+        let all = restore.outline.backup.compactMap { step in
+            jobs.filter { $1.scheduled.isRun(by: step) }.keys.min()
+        }
+        let ofOthers = data.parts.flatMap { savers(of: $0).jobs }
+        return all.count == 1
+            ? all : all.filter { jobs[$0]?.places.isEmpty == false && !ofOthers.contains($0) }
+    }
+}
+
+/// What one drill case shows about the restore of one part of the data.
+private struct Restore {
+    /// The results, the most informative first.
+    enum State: String, CaseIterable {
+        case passed, failed, unproven
+        case partial = "passed for a part"
+        case notRun = "not run yet"
+    }
+
+    let outline: Profile.CaseOutline
+    let state: State
+
+    /// Nil if the case does not destroy the part.
+    init?(of part: LabData.Part, in outline: Profile.CaseOutline, verdict: Verdict?) {
+        self.outline = outline
+        guard let verdict, let whole = verdict.survey?.destroyed else {
+            guard outline.targets.touches(part) else { return nil }
+            // A passed verdict that does not list what was destroyed counts as not run.
+            state =
+                verdict.flatMap { $0.result == .passed ? nil : State(rawValue: $0.result.rawValue) }
+                ?? .notRun
+            return
+        }
+        // A fault that only overwrites settings, which the plays then repair, does not prove a restore.
+        guard !outline.backup.isEmpty || outline.targets.touches(part) else { return nil }
+        let isWhole = whole.contains(part.label)
+        guard isWhole || verdict.survey?.partlyDestroyed?.contains(part.label) == true else { return nil }
+        state =
+            verdict.result == .failed
+            ? .failed : verdict.result == .unproven ? .unproven : isWhole ? .passed : .partial
+    }
+
+    /// The sort key: by state, and then a drill of just this data before a drill of its whole machine.
+    var rank: (Int, Int) { (State.allCases.firstIndex(of: state) ?? 0, outline.targets.machines.count) }
+    /// The seconds of writes that its drill may lose; nil if the case restores no backup, or its row names no time.
+    func allowedLoss(by map: [RecoveryMap.Row]) -> Double? {
+        guard !outline.backup.isEmpty, let row = map.first(where: { $0.drill == outline.drill }) else { return nil }
+        if case .seconds(let seconds) = row.lossBudget.measure { return seconds }
+        return outline.losesWritesSinceBackup ? 0 : nil
+    }
+
+    var words: String { "\(outline.drill), \(state.rawValue)" }
+}
