@@ -176,7 +176,7 @@ struct ChangeRun: Sendable {
         if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
         let base = try await pendingBase.cancellableValue
         try await run(AddBaseMeasurements(base: base), SurveyChange(change: change))
-        if await runner.record.hasLostClaim { return try await run(ReadBack()) }
+        if await runner.record.hasFinalLoss { return try await run(ReadBack()) }
         try await run(ChoosePlan(mayBeFast: !needsAllChecks))
         let planned = await PlannedChecks(runner.record.change?.plan ?? .full, of: change)
         try await run(LogIn(change: change), TryWorkloads(change: change), planned.watch, ReadBack())

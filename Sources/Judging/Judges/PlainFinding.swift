@@ -18,6 +18,7 @@ struct PlainFinding: CaseFinding {
     let aspect: Verdict.Cause
     let subject: String
     private let text: String
+    var isFinal = false
 
     /// - Parameter text: The words that follow the subject.
     init(_ kind: Kind, _ aspect: Verdict.Cause, _ subject: String, _ text: String) {

@@ -10,7 +10,7 @@ package enum Ruling {
     private static var checks: [any Check.Type] {
         [
             HealthCheck.self, WritesCheck.self, CrashCheck.self, StoreOutageCheck.self, WorkloadCheck.self,
-            ServicesCheck.self, PageOutageCheck.self, RefusalCheck.self, DataCheck.self, AnswersCheck.self,
+            ServicesCheck.self, PageOutageCheck.self, RefusalCheck.self, AftermathCheck.self, DataCheck.self, AnswersCheck.self,
             VisitCheck.self,
             JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self, OldDataCheck.self, UnappliedCheck.self, CourseCheck.self, HostCheck.self,
         ]
@@ -45,7 +45,8 @@ package enum Ruling {
         var quick: [any Check.Type] = [
             WritesCheck.self, CrashCheck.self, StoreOutageCheck.self, WorkloadCheck.self, ServicesCheck.self,
         ]
-        // A drill also ends if its reboot has lost writes.
+        if record.isDrill { quick.append(AftermathCheck.self) }
+ // A drill also ends if its reboot has lost writes.
         if record.isDrill, record.ledger.readings.last?.occasion == .booted { quick.append(BootCheck.self) }
         return JudgedCase(record).results(of: quick).flatMap(\.complaints).filter(\.isFinal).gravest
     }
@@ -59,7 +60,7 @@ package enum Ruling {
         let isLossCertain = isDataLossCertain(in: judged)
         func rank(_ complaint: Complaint) -> Int {
             switch complaint.cause {
-            case .answers: 0
+            case .answers, .leftBehind: 0
             case .survey: isLossCertain ? 0 : 1
             case .notSeen, .budget: 2
             case .noOldData: 3

@@ -154,6 +154,16 @@ extension SurveyComparison {
             return MaskLimit.isExceeded(by: had - has, of: had)
         }
 
+        /// Whether a claim or a column is gone, or most rows of a table are gone or overwritten.
+        var isFinalLoss: Bool {
+            switch changes.first {
+            case .gone: item.kind == .claim
+            case .lostColumn: true
+            case .otherRows(let some, let all, _): item.kind == .table && MaskLimit.isExceeded(by: some, of: all)
+            default: item.kind == .table && hasLostMostOfItsData
+            }
+        }
+
         var gravity: ItemChange.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
     }

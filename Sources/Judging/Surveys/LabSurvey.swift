@@ -45,6 +45,10 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     var containers: [Container]?
     /// What each running container sees, by its id.
     var views: [String: ContainerView]?
+    /// What the accounts, keys and bindings may do.
+    var rights: [Right]?
+    /// The names of the lab's secrets, by their places; only a search for them fills this.
+    package var secretPlaces: [String: Set<String>]?
 
     package init(items: [Item] = []) { self.items = items }
 
@@ -55,6 +59,8 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         unread = parts.flatMap(\.unread)
         starting = parts.flatMap(\.starting)
         marks = parts.flatMap { $0.marks ?? [] }
+        rights = parts.flatMap { $0.rights ?? [] }
+        secretPlaces = Dictionary(parts.flatMap { $0.secretPlaces ?? [:] }) { $0.union($1) }
         var containerIDs: Set<String> = []
         containers = parts.flatMap { $0.containers ?? [] }.filter { containerIDs.insert($0.id).inserted }
         views = Dictionary(parts.flatMap { $0.views ?? [:] }) { first, _ in first }

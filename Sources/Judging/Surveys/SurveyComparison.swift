@@ -161,10 +161,8 @@ package struct SurveyComparison: Sendable {
     /// Whether a problem may go away after a wait, for example because a service is still starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
 
-    /// Whether a claim is gone with its data.
-    package var hasLostClaim: Bool {
-        differences.contains { $0.item.kind == .claim && $0.changes.first == .gone }
-    }
+    /// Whether a change has lost data in a way that no wait, no trial and no quiet run can excuse.
+    package var hasFinalLoss: Bool { differences.contains(where: \.isFinalLoss) }
 
     package var hasRewrittenFileOnClaim: Bool {
         (differences + unseen).contains { finding in

@@ -8,7 +8,7 @@ package struct SurveyRequest: Encodable, Sendable {
     /// A Python function in `Sources/Python/survey` that reads one program or one part of a machine.
     package enum Reader: String, Encodable, Sendable {
         case units, cron, ports, containers, firewall, kubernetes, vault, postgres, mariadb, redis, etcd
-        case programs, folders, claims, sqlite, files, mounts, traces, pods
+        case programs, folders, claims, sqlite, files, mounts, traces, pods, logins, leaks, leaksInCluster
     }
 
     /// A program whose data is dumped by a `baseline` command of the manifest.
@@ -81,6 +81,8 @@ package struct SurveyRequest: Encodable, Sendable {
     /// A very large folder is compared only by its file count and checksums. These files are left out of both, because
     /// they are settings and not data.
     package var settings: Set<String> = []
+    /// The secrets to search for, by their names.
+    package var secrets: [String: String] = [:]
     private var servers: [KnownItem] = []
     private var earlier: [KnownItem]?
     /// The mounts of data in the first survey, at whose paths a program may still look for that data.

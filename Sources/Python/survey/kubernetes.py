@@ -15,6 +15,7 @@ from collections.abc import Iterator
 import layouts
 import manifests
 import plain_values
+import rbac
 from place import KUBERNETES, POD_SUFFIX, Json, Place, TimedOut, Unreadable, predecessors
 
 # These groups and kinds only record what happens, or ask for something to be done once.
@@ -238,6 +239,7 @@ def read(place: Place) -> None:
             if listed is None:
                 server["doubt"] = f"its objects of the kind {kind} could not be read"
     report(place, objects)
+    rbac.report(place, objects)
 
 
 def report(place: Place, objects: list[Json]) -> None:

@@ -1,5 +1,6 @@
 """Reads each MariaDB or MySQL server of a machine with that server's own client, also inside a container."""
 
+import fnmatch
 import itertools
 import os
 import re
@@ -45,6 +46,9 @@ CATALOG = f"""USE information_schema; /*!80003 SET SESSION information_schema_st
     SELECT 'global', 'server', server_name, CONCAT_WS(' ', host, db, username, port, socket) FROM mysql.servers;
     SELECT 'global', 'function', name, dl FROM mysql.func;
     SELECT 'global', 'plugin', name, dl FROM mysql.plugin;
+    /*M!100106 SELECT 'global', 'setting', LOWER(variable_name), global_value FROM system_variables
+        WHERE global_value_origin = 'SQL' AND NOT global_value <=> default_value
+            AND variable_name NOT REGEXP '^(gtid|read_only)' */;
 """
 # For each table of the catalogue: an entry's database, the table that it belongs to, its name, and what defines it.
 # SHOW CREATE, which mariadb-dump prints too, adds the rest.
@@ -85,6 +89,10 @@ UNSTEADY = re.compile(r" AUTO_INCREMENT=\d+| STARTS '[^']*'| CHARACTER SET \w+(?
 # Only that there is a password is compared: its hash may have a salt, and images make some passwords at random.
 PASSWORD = re.compile(r"(?s)\b(PASSWORD|USING|AS) '(?:[^'\\]|\\.)+'")
 GRANT = re.compile(r"GRANT (.*?)(?: ON (.*?))? TO (`(?:[^`]|``)*`|PUBLIC)")
+# These rights show how a server is, and reach no data.
+OBSERVING = re.compile(r"USAGE|PROCESS|SHOW (DATABASES|VIEW)|REPLICATION CLIENT|\w+ MONITOR")
+# The names that Vault gives its logins, which are new each time.
+LEASE = re.compile(r"v[-_].*[-_]\w{8,}")
 # The columns of SHOW REPLICA STATUS that say whether it receives and applies.
 REPLICA_THREADS = slice(10, 12)
 ESCAPES = {"n": "\n", "t": "\t", "0": "\0"}
@@ -277,6 +285,25 @@ def add_account(role: Json, grantee: str, statements: list[str], objects: dict[s
             add_details(role, (f"has {right} on {grant[2]}".removesuffix(" on *.*") for right in rights + options))
 
 
+def add_rights(place: Place, server: Json, holder: str, statements: list[str], databases: dict[str, str]) -> None:
+    """`databases` has the id of each database by its name."""
+    for grant in filter(None, map(GRANT.match, statements)):
+        rights = [one for one in re.sub(r" \(.*?\)", "", grant[1]).split(", ") if not OBSERVING.fullmatch(one)]
+        rights += re.findall("GRANT OPTION", grant.string)
+        schema = (grant[2] or "").partition(".")[0].rpartition(" ")[2].strip("`")
+        pattern = schema.replace("\\", "").replace("%", "*")
+        targets = [label(server)] if schema in ("*", "mysql") else [databases[one] for one in fnmatch.filter(databases, pattern)]
+        for right in rights if targets else ():
+            place.add_right(holder, f"use {right} on {grant[2]}", targets)
+
+
+def inherited(statements: list[str], accounts: dict[tuple[str, str], list[str]]) -> list[str]:
+    """An account's statements, and those of its roles. SHOW GRANTS of a role has those of its own roles."""
+    roles = [grant[1] for grant in map(GRANT.match, statements) if grant and grant[2] is None]
+    names = {name for one in roles for name in re.findall(r"`([^`]*)`(?:@`[^`]*`)?", one)}
+    return statements + [sql for (user, _), own in accounts.items() if user in names for sql in own]
+
+
 def read_server(place: Place, process: Process, item: Json) -> None:
     server, where = Server(place, process), item["name"].removeprefix("MariaDB")
     item["isPeripheral"] = False
@@ -287,12 +314,13 @@ def read_server(place: Place, process: Process, item: Json) -> None:
     place.note_role(item, role | {"logins": definition(sorted(accounts.items()))[:4]})
     add_details(item, parts={" ".join(key): definition(facts) for key, facts in catalog["global"].items()})
     own: Json = {"place": item["place"], "server": label(item)}
-    objects = {}
+    objects, databases = {}, {}
     for (schema, _), (encoding,) in catalog["database"].items():
         about = {"engine": "mariadb", "where": where.strip(), "database": schema} | role
         more = own | {"facts": {"encoding": encoding}, "about": about}
         database = place.add("database", schema + where, catalog["state"][schema, ""], **more)
         objects[f"{quoted(schema)}.*"] = database
+        databases[schema] = label(database)
         with place.reading(database, "table", "view", "sequence", "definition"):
             objects.update(read_database(server, schema, database))
     for (user, host), statements in accounts.items():
@@ -301,6 +329,8 @@ def read_server(place: Place, process: Process, item: Json) -> None:
         add_account(
             place.add("role", name + where, states, isPeripheral=not states, **own), grantee, statements, objects
         )
+        if host and not LEASE.fullmatch(user):
+            add_rights(place, item, f"{item['place']}: role {name}{where}", inherited(statements, accounts), databases)
 
 
 def read(place: Place) -> None:

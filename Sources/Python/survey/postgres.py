@@ -1,5 +1,6 @@
 """Reads each PostgreSQL server of a machine with that server's own psql, also inside a container."""
 
+import functools
 import itertools
 import json
 import os
@@ -10,6 +11,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 
 import archiving
 import conversions
+import postgres_rights
 import refusals
 from configuration import Configuration
 from large_tables import Table
@@ -461,6 +463,7 @@ def read_server(place: Place, process: Process) -> None:
         own: Json = {"place": home, "server": label(item)}
         roles = {one["name"]: place.add("role", one["name"] + where, one["states"], **own) for one in found["roles"]}
         add_globals(item, roles, dump, leases)
+        postgres_rights.read_server(place, item, where, functools.partial(server.text, found["entrance"]))
         # pg_dumpall leaves out the settings for all roles.
         add_details(item, parts={f"the setting {one.split('=')[0]}": definition(one) for one in found["defaults"]})
         for one in found["databases"]:
@@ -474,6 +477,7 @@ def read_server(place: Place, process: Process) -> None:
                 continue
             with place.reading(database, "table", "view", "sequence", "definition"):
                 server.read_database(one["name"], database, leases, dumps[one["name"]])
+                postgres_rights.read_database(place, database, where, functools.partial(server.text, one["name"]))
 
 
 def read(place: Place) -> None:

@@ -30,9 +30,12 @@ READERS = {
     "files": ("lasting.read", FILE_KINDS, None),
     "mounts": ("views.read", (), None),
     "traces": ("roots.read_traces", FILE_KINDS, None),
+    "logins": ("logins.read", (), None),
+    "leaks": ("leaks.read_machine", (), None),
+    "leaksInCluster": ("leaks.read_cluster", (), None),
 }
 # These mostly wait for another program. The others share the room for rows and files, so their order must be fixed.
-INDEPENDENT = ("units", "ports", "firewall", "kubernetes", "vault")
+INDEPENDENT = ("units", "ports", "firewall", "kubernetes", "vault", "logins", "leaksInCluster")
 
 
 def read(place: Place, name: str) -> None:

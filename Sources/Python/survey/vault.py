@@ -11,15 +11,17 @@ import os
 import re
 import ssl
 import urllib.parse
+from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
 import plain_values
+import policies
 from place import Json, Place, Unreadable, label
 from rows import digest
 
 VAULT = "vault"
-MOST_FOLDERS = 1000
+MOST_FOLDERS = MOST_TOKENS = 1000
 # By their paths, what is left out of all that Vault can list.
 LEFT_OUT = re.compile(
     # Most of sys/ operates the server. Mounts and policies have their own items.
@@ -65,10 +67,10 @@ class Vault:
                 return
         raise Unreadable("no root token in /safe, ~/.vault-token or VAULT_TOKEN is accepted")
 
-    def ask(self, method: str, path: str, key: str = "data", empty: tuple[int, ...] = (404,)) -> Json:
+    def ask(self, method: str, path: str, key: str = "data", empty: tuple[int, ...] = (404,), **body: str) -> Json:
         """One key of an answer. `empty` has the statuses that mean that there is nothing."""
         url = f"/v1/{urllib.parse.quote(path)}" + "?help=1" * (key == "openapi")
-        self.connection.request(method, url, headers={"X-Vault-Token": self.token})
+        self.connection.request(method, url, json.dumps(body) if body else None, headers={"X-Vault-Token": self.token})
         response = self.connection.getresponse()
         body = response.read()
         if response.status not in (200, 204, *empty):
@@ -164,7 +166,7 @@ def without_own_address(record: Json, vault: Vault) -> Json:
     return record
 
 
-def read_records(place: Place, vault: Vault, mount: Json, accessors: dict[str, str]) -> None:
+def read_records(place: Place, vault: Vault, mount: Json, accessors: dict[str, str]) -> dict[str, Json]:
     records = dict(vault.records(mount["name"]))
     if mount["name"] == "sys/":
         records |= {f"sys/audit/{name}": device for name, device in vault.ask("GET", "sys/audit").items()}
@@ -178,12 +180,41 @@ def read_records(place: Place, vault: Vault, mount: Json, accessors: dict[str, s
             if place.is_for_change:
                 settings = {f"setting {name}": value for name, value in record.items() if not PASSING.fullmatch(name)}
                 plain_values.add(item, plain_values.of_fields(settings))
+    return records
+
+
+def made_tokens(vault: Vault) -> Iterator[tuple[str, list[str]]]:
+    """The tokens that somebody has made to keep. One from a login has only the rights of its role."""
+    counts: Counter[str] = Counter()
+    for accessor in vault.ask("LIST", "auth/token/accessors").get("keys", [])[:MOST_TOKENS]:
+        token = vault.ask("POST", "auth/token/lookup-accessor", empty=(400, 403, 404), accessor=accessor)
+        if token.get("path", "").startswith("auth/token/") and not 0 < token["creation_ttl"] <= 3600:
+            counts[names := ", ".join(token["policies"])] += 1
+            yield f"token {counts[names]} with {names}", token["policies"]
+
+
+def read_rights(place: Place, vault: Vault, rules: dict[str, dict[str, Json]], records: dict[str, Json]) -> None:
+    known = {}
+    for item in list(place.survey["items"]):
+        if item["place"] == VAULT and item["kind"] == "mount" and item["facts"]["type"] != "kv":
+            known[item["name"]] = label(item)
+        elif item["place"] == VAULT and item["kind"] == "secret":
+            mount = item["within"].removeprefix("mount ")
+            paths = (item["name"], f"{mount}data/{item['name'].removeprefix(mount)}")
+            known |= dict.fromkeys(paths, f"{label(item)} in {item['within']}")
+    allowed = {name: list(policies.deeds(own, known)) for name, own in rules.items() if name != "default"}
+    allowed["root"] = [("do everything", [f"{VAULT}: server Vault"])]
+    holders = {f"login {path}": one.get("token_policies") or one.get("policies") for path, one in records.items()}
+    for holder, names in (holders | dict(made_tokens(vault))).items():
+        for deed, targets in (deed for name in names or [] for deed in allowed.get(name, [])):
+            place.add_right(f"{VAULT}: {holder}", deed, targets)
 
 
 def read_server(place: Place, vault: Vault, server: str) -> None:
+    rules, records = {}, {}
     for name in vault.ask("LIST", "sys/policies/acl")["keys"]:
-        rules = vault.ask("GET", f"sys/policies/acl/{name}").get("policy", "")
-        facts = {"content": digest(" ".join(rules.split()).encode())}
+        rules[name] = policies.rules(vault.ask("GET", f"sys/policies/acl/{name}").get("policy", ""))
+        facts = {"content": digest(json.dumps(rules[name], sort_keys=True).encode())}
         place.add("policy", name, place=VAULT, facts=facts, server=server)
     logins = {f"auth/{path}": mount for path, mount in vault.ask("GET", "sys/auth").items()}
     accessors = {mount["accessor"]: path for path, mount in logins.items()}
@@ -194,7 +225,8 @@ def read_server(place: Place, vault: Vault, server: str) -> None:
         if mount["type"] == "kv":
             read_secrets(place, vault, item, is_versioned=(mount.get("options") or {}).get("version") == "2")
         with place.reading(item, "definition"):
-            read_records(place, vault, item, accessors)
+            records |= read_records(place, vault, item, accessors)
+    read_rights(place, vault, rules, records)
 
 
 def read(place: Place) -> None:

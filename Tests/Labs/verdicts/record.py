@@ -10,6 +10,7 @@ import time
 from collections import defaultdict
 from pathlib import Path
 
+import aftermath
 import office_changes
 import pytest
 import yaml
@@ -91,12 +92,14 @@ def test_record(name, new_project, tmp_path, request):
         project = request.getfixturevalue(entry["lab"])
     else:
         project = new_project(source_of(entry["lab"], tmp_path / "source"))
-    manifest = next(project.folder.glob("drills/*/profile.yml"), None)
+    manifest = next(project.folder.glob("drills/*/profile.yml"), project.folder / "Fixtures/cluster/profile.yml")
     soon = int(time.time()) + 90
     for old, new in entry.get("edits", {}).items():
         project.edit(manifest, old, new.replace("SOON", str(soon)))
     for old, new in entry.get("rewrites", {}).items():
         project.edit("RECOVERY.md", old, new)
+    if "aftermath" in entry:
+        aftermath.edit(entry["aftermath"], project.folder / "Fixtures/cluster/CLUSTER_RECOVERY.md")
     choice = ["--case", entry["case"]] if "case" in entry else ["--one-each"]
     runbook = {"CLUSTER_RECOVERY": str(project.folder / entry["runbook"])} if "runbook" in entry else {}
     if "after" in entry:

@@ -129,3 +129,16 @@ class MariaDB(Database):
 
 def test_generated(generate):
     generate(MariaDB)
+
+
+def test_a_login_has_the_rights_of_its_roles_and_a_setting_is_seen_while_it_is_in_effect(wiki):
+    wiki.run(
+        sql("""CREATE ROLE looker; GRANT SELECT ON wiki.* TO looker; CREATE USER ann, watcher;
+        GRANT looker TO ann; GRANT PROCESS ON *.* TO watcher; SET GLOBAL innodb_flush_log_at_trx_commit = 0;""")
+    )
+    read = wiki.read("mariadb")
+    rights = {one["holder"]: one["targets"] for one in read.answer["rights"]}
+    assert rights["box: role ann@%"] == ["box: database wiki"] and "box: role watcher@%" not in rights
+    assert "setting innodb_flush_log_at_trx_commit" in read["server MariaDB"]["parts"]
+    wiki.run(sql("SET GLOBAL innodb_flush_log_at_trx_commit = 1"))
+    assert "setting innodb_flush_log_at_trx_commit" not in wiki.read("mariadb")["server MariaDB"]["parts"]

@@ -172,3 +172,14 @@ class PostgreSQL(Database):
 
 def test_generated(generate):
     generate(PostgreSQL)
+
+
+def test_a_login_has_the_rights_of_each_role_that_it_can_become(shop):
+    shop.run(
+        sql("""GRANT SELECT ON orders TO app; CREATE ROLE admin SUPERUSER;
+        CREATE ROLE reader LOGIN NOINHERIT IN ROLE app; CREATE ROLE deputy LOGIN IN ROLE admin;
+        CREATE ROLE watcher LOGIN IN ROLE pg_monitor; CREATE ROLE leased LOGIN VALID UNTIL 'tomorrow' IN ROLE app;""")
+    )
+    rights = {(one["holder"], one["deed"]) for one in shop.read("postgres").answer["rights"]}
+    assert {("box: role reader", "read tables of shop"), ("box: role deputy", "act as a superuser")} <= rights
+    assert not any("watcher" in holder or "lease" in holder for holder, _ in rights)

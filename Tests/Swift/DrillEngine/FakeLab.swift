@@ -154,7 +154,9 @@ struct FakeLab: RunningLab {
         return LabSurvey(items: units.map { .init(.unit, $0, in: "box", states: ["runs"]) })
     }
 
-    func traces(after first: LabSurvey) async -> LabSurvey {
+    func places(of secrets: [String: String]) -> SecretPlaces { SecretPlaces([:]) }
+
+ func traces(after first: LabSurvey) async -> LabSurvey {
         if has("broken") { try? await Task.sleep(for: .seconds(Self.lookSeconds)) }
         return LabSurvey()
     }

@@ -95,7 +95,7 @@ struct ReplayTests {
     }
 
     @Test func `a lost claim ends the checks`() async throws {
-        #expect(try await Self.record("charts-claim-name").hasLostClaim)
+        #expect(try await Self.record("charts-claim-name").hasFinalLoss)
     }
 
     /// Up to version 1.9.0, a manifest with `schema: 3` set these keys to false, and both cases passed.

@@ -34,7 +34,7 @@ package struct CaseContext: Sendable {
     package let secretStore: FolderChanges
     /// Notices when the operator's secrets change, because the journal must know a new secret to hide it in the logs.
     private let secretsWatch: FolderChanges
-    private let secrets: [String: String]
+    let secrets: [String: String]
 
     /// Prepares a case, and writes a temporary `unproven` verdict to the evidence.
     ///

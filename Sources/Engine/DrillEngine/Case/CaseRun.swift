@@ -23,7 +23,7 @@ public actor CaseRun {
         self.scenario = scenario
         try await run(
             OpenRealBackups(scenario: scenario), FirstSurvey(scenario: scenario, plan: plan),
-            FirstStrike(scenario: scenario, plan: plan), Steady(scenario: scenario))
+            FirstStrike(scenario: scenario, plan: plan), Steady(scenario: scenario), SearchSecrets())
     }
 
     /// Learns which data the clients change, and then injects the fault.
@@ -55,7 +55,7 @@ public actor CaseRun {
     /// data changes by itself.
     public func checkLedger() async throws {
         try await run(
-            ReadBack(), StayHealthy(), CountRestoredData(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
+            ReadBack(), StayHealthy(), CountRestoredData(), SearchSecrets(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
             Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain(),
             VisitAfterRecovery())
     }

@@ -40,7 +40,7 @@ extension RunningLab {
     ///   - compare: Compares a new survey with `before`.
     package func survey(
         untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,
-        endsAtLostClaim: Bool = false,
+        endsAtFinalLoss: Bool = false,
         by compare: (LabSurvey) -> SurveyComparison
     ) async throws -> (survey: LabSurvey, comparison: SurveyComparison) {
         let deadline = ContinuousClock.now + timeout
@@ -48,9 +48,9 @@ extension RunningLab {
         while true {
             let latestSurvey = try await settledSurvey(withData: withData, after: before)
             let comparison = compare(latestSurvey)
-            let isFinal = endsAtLostClaim && comparison.hasLostClaim
+            let isFinal = endsAtFinalLoss && comparison.hasFinalLoss
             let waitingMayHelp = comparison.mayPass && !isFinal && .now < deadline
-            let needsSecondSurvey = readsTwice && isFirstSurvey && !comparison.differences.isEmpty
+            let needsSecondSurvey = readsTwice && isFirstSurvey && !isFinal && !comparison.differences.isEmpty
             guard waitingMayHelp || needsSecondSurvey else { return (latestSurvey, comparison) }
             isFirstSurvey = false
             try await Task.sleep(for: min(timeout, .seconds(2)))

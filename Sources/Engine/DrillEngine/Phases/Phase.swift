@@ -1,5 +1,6 @@
 package import Evidence
 package import Judges
+import Machines
 
 /// One step of a case, which acts on the lab or observes it.
 ///
@@ -24,7 +25,10 @@ extension CaseContext {
     package func run(_ phases: [any Phase], filling record: inout CaseRecord) async throws {
         // Only in `drillctl apply`: after the change has failed a check, run just the phases that may explain why.
         for phase in phases where phase.explainsFailure || !Ruling.hasFailedEarly(record) {
-            do { try await phase.run(in: self, &record) } catch {
+            // A probe's error may quote the lab's data.
+            let mayQuote = !record.withholdsOutput
+ @Sendable func tell(_ obstacle: String) { if mayQuote { say("waiting for \(obstacle)") } }
+            do { try await BringUp.tellingObstacles(tell) { try await phase.run(in: self, &record) } } catch {
                 record.ending = Objection(error, cause: phase.cause)
                 throw error
             }

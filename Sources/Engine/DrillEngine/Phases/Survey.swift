@@ -20,10 +20,17 @@ package struct Survey: Phase {
         let began = lab.now
         let labAgeBeforeSurvey = lab.draft.age
         // Services may still be starting. A recovery may also bring a claim back, but a change does not.
-        let (after, comparison) = try await system.survey(
+        var announced: [String] = []
+ let (after, comparison) = try await system.survey(
             untilLike: survey.before, withData: record.surveysData,
-            within: min(settling, .seconds(120) * lab.slowdown), endsAtLostClaim: record.change != nil
-        ) { [survey] in survey.compare($0, by: rules) }
+            within: min(settling, .seconds(120) * lab.slowdown), endsAtFinalLoss: record.change != nil
+        ) { [survey, record] found in
+            let comparison = survey.compare(found, by: rules)
+            let lines = record.mayQuoteBackup ? [] : comparison.differences.prefix(3).map(\.words)
+            for line in lines where !announced.contains(line) { lab.say("this differs so far: \(line)") }
+            announced += lines
+            return comparison
+        }
         // The verdict reports how long the surveys took, up to and including the first comparison.
         let isFirstComparison = survey.readings.isEmpty
         if isFirstComparison { survey.seconds += lab.now - began }
@@ -36,13 +43,15 @@ package struct Survey: Phase {
         survey.readings.append(reading)
         record.survey = survey
         let hasDifferences = !comparison.differences.isEmpty
-        if hasDifferences { try await judgeNowIfUserKeepsSandbox(lab, &record) }
+        if hasDifferences, record.isDrill { try await endIfFailed(lab, &record) }
     }
 
-    /// A failed case must stop before the reboot, which would alter the sandbox that the user wants to inspect.
-    private func judgeNowIfUserKeepsSandbox(_ lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard lab.draft.keepsLab, record.isDrill else { return }
-        try await AskQuietRuns().run(in: lab, &record)
+    /// A case that has failed needs no backup and no reboot, which would also alter a sandbox that the user keeps.
+    private func endIfFailed(_ lab: CaseContext, _ record: inout CaseRecord) async throws {
+        if lab.draft.keepsLab { try await AskQuietRuns().run(in: lab, &record) }
+        guard QuietRunNeed(of: record) == nil else {
+            return lab.say("the lab may cause this by itself, so the other checks and a quiet run follow")
+        }
         if let failure = Ruling.failedSurvey(in: record) { throw failure }
     }
 }
@@ -65,7 +74,7 @@ struct TryRemakingFiles: Phase {
     let cause = Verdict.Cause.survey
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, !Ruling.hasFailedEarly(record), !record.hasLostClaim else { return }
+        guard let rules = record.rules, !Ruling.hasFailedEarly(record), !record.hasFinalLoss else { return }
         // The test needs the lab without the change. The quiet runs use that lab too.
         guard let base = lab.quietRuns?.maker else { return }
         guard let trials = record.survey?.remakeTrials(by: rules), !trials.isEmpty else { return }

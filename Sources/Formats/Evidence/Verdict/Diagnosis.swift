@@ -64,7 +64,7 @@ package struct Diagnosis: Sendable {
         case .restart: "Make the section's changes permanent, for example with `systemctl enable`."
         case .budget: "Make the section faster, or raise its budget in RECOVERY_MAP.md."
         case .host, .cutOff: "Run the case again."
-        case .notSeen, .check, .memoryLimit, .noOldData, .notApplied, .login, .outage, nil:
+        case .notSeen, .check, .memoryLimit, .leftBehind, .noOldData, .notApplied, .login, .outage, nil:
             "Run `drillctl report` for the details."
         }
     }

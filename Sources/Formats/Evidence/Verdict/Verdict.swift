@@ -72,6 +72,8 @@ package struct Verdict: Codable, Sendable, Equatable {
     package var advice: [String]?
     /// What production would not achieve although this drill does, one sentence each.
     package var warnings: [String]?
+    /// The labels of what the section of a drill has added to the lab.
+    package var left: [String]?
     /// How the drill was altered on purpose, such as `step 3 removed`; absent in a drill of the runbook as written.
     ///
     /// A verdict with a mutation enters the chain as a control, whatever its run's shelf, so it never counts for the gate

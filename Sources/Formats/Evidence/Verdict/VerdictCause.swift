@@ -16,6 +16,8 @@ extension Verdict {
         /// Something is not as it was before the fault.
         case survey
         case notSeen = "not seen"
+        /// A secret is in a new place, somebody has new access, or an old thing has a new setting.
+        case leftBehind = "left behind"
         /// The backup no longer works.
         case backup
         /// The recovery does not survive a boot.

@@ -97,9 +97,14 @@ extension VerdictList {
         return verdicts.map { Self.effects(of: $0, within: Self.briefLines.all - shown.count) } + [shown]
     }
 
-    /// What an applied change has done; empty for any other verdict.
+    /// What an applied change has done, or what the section of a drill has left.
     private static func effects(of verdict: Verdict, within limit: Int?) -> [String] {
-        guard let change = verdict.change else { return [] }
+        guard let change = verdict.change else {
+            guard let left = verdict.left else { return [] }
+            let shown = left.prefix(limit == nil ? left.count : 5).map { "  + \($0)" }
+            let more = left.count > shown.count ? ["  and \(left.count - shown.count) more"] : []
+            return ["what the section of \(name(verdict)) has left:"] + shown + more
+        }
         let lines = EffectList(of: change, within: limit).text
         guard verdict.survey != nil else {
             return lines.isEmpty ? [] : ["what the change would do:"] + lines.map { "  \($0)" }

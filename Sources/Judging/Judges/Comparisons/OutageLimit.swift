@@ -58,8 +58,8 @@ extension CaseRecord {
     /// The number of seconds for which a change may keep a store, a page or a port down, before any plain restart.
     package var allowedOutage: Double { declaredOutage?.seconds ?? ledger.allowedOutage }
 
-    /// Whether a change has failed for good, because it has deleted a claim with its data.
-    package var hasLostClaim: Bool { change != nil && rules.flatMap { survey?.hasLostClaim(by: $0) } == true }
+    /// Whether a change has failed for good, as by deleting a claim or most rows of a table.
+    package var hasFinalLoss: Bool { change != nil && rules.flatMap { survey?.hasFinalLoss(by: $0) } == true }
 
     /// Whether the cost of a plain restart could excuse an outage of this verdict.
     package func mayBeExcusedByRestart(_ verdict: Verdict) -> Bool {
@@ -70,6 +70,6 @@ extension CaseRecord {
     func restartMayExcuse(outages: [String: Double]?) -> Bool {
         let isUsualLimit =
             declaredOutage == nil && allowedOutage == ProfileManifest.ChangeEntry.usualOutage.seconds
-        return isUsualLimit && outages?.values.max() ?? 0 > allowedOutage && holds && !hasLostClaim
+        return isUsualLimit && outages?.values.max() ?? 0 > allowedOutage && holds && !hasFinalLoss
     }
 }

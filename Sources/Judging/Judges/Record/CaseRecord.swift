@@ -77,6 +77,7 @@ package struct CaseRecord: Codable, Sendable {
     /// The answers behind the manifest's `logins`, which are asked once, after the last survey.
     @Indirect package var logins: AnswersRecord?
     @Indirect package var visit: VisitRecord?
+    @Indirect package var secrets: SecretsRecord?
     /// The lab's own data, if a drill replaces it with a real backup.
  @Indirect package var dataBeforeRealBackup: LabSurvey?
  /// What the restore of a real backup has not brought back; nil if the case has restored none.

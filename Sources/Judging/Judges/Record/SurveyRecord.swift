@@ -107,12 +107,12 @@ package struct SurveyRecord: Codable, Sendable {
         return harmlessEffects.flatMap { ChangedApps($0, usersOfImages: usersOfImages) }
     }
 
-    /// Whether an applied change has deleted a claim with its data.
+    /// Whether an applied change has lost data for certain.
     ///
     /// No later check can alter that verdict.
-    package func hasLostClaim(by rules: RecoveryRules) -> Bool {
+    package func hasFinalLoss(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
-        return compare(after, at: 0, by: rules).hasLostClaim
+        return compare(after, at: 0, by: rules).hasFinalLoss
     }
 
     /// Whether the recovery changed the lab's set-up, which means its settings, accounts or roles.

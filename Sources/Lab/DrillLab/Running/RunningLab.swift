@@ -77,6 +77,8 @@ package protocol RunningLab: SystemUnderTest {
     /// - Parameter first: An earlier survey of the same lab. The new survey reads the same items again, in the same
     ///   way.
     func traces(after first: LabSurvey) async -> LabSurvey
+    /// Finds the files, journals and objects of Kubernetes that have these secrets.
+    func places(of secrets: [String: String]) async throws -> SecretPlaces
     /// Restarts the running machines, runs the steps that follow every boot, and waits until the lab is healthy.
     ///
     /// - Returns: The names of the restarted machines.

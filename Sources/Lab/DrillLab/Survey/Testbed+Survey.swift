@@ -25,7 +25,7 @@ extension Testbed {
         outside.isForChange = profile.isBaseOfChange
         let settings = try profile.isBaseOfChange ? InstalledFiles(in: sandbox).atBuild() : []
         let readers: [SurveyRequest.Reader] =
-            [.units, .cron, .ports, .containers, .firewall, .kubernetes]
+            [.units, .cron, .ports, .containers, .firewall, .kubernetes, .logins]
             + (withData ? [.postgres, .mariadb, .redis, .etcd, .programs] : [])
         let requests = machines.map { machine in
             var request = SurveyRequest(readers, in: machine, seconds: seconds, after: first)
@@ -67,6 +67,20 @@ extension Testbed {
             return request
         }
         return try await LabSurvey(joining: [cluster, LabSurvey(running: machines)] + ask(requests))
+    }
+
+    /// Searches each machine that runs, and Kubernetes, for some secrets.
+    func places(of secrets: [String: String]) async throws -> SecretPlaces {
+        guard !secrets.isEmpty else { return SecretPlaces([:]) }
+        let requests = try await (sandbox.runningMachines() + [Self.outside]).map { place in
+            var request = SurveyRequest(
+                place == Self.outside ? [.leaksInCluster] : [.leaks, .leaksInCluster], in: place, seconds: 90 * slowdown)
+            request.secrets = secrets
+            return request
+        }
+        let found = LabSurvey(joining: try await ask(requests))
+        if let failure = found.unread.first { throw DrillError("\(failure)") }
+        return SecretPlaces(found.secretPlaces ?? [:])
     }
 
     /// Starts the readers on each machine, so that its first survey need not wait for that.

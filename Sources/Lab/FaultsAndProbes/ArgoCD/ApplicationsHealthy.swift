@@ -25,7 +25,9 @@ struct ApplicationsHealthy: Probe, Component {
         let metadata: ObjectMeta
         let status: Status?
 
-        var state: String {
+        var isPaused: Bool { metadata.annotations?[ApplicationsHealthy.pause] == "true" }
+
+ var state: String {
             "\(status?.sync?.status ?? "Unknown") and \(status?.health?.status ?? "Unknown")"
         }
 
@@ -52,6 +54,7 @@ struct ApplicationsHealthy: Probe, Component {
     }
 
     static let refresh = "argocd.argoproj.io/refresh"
+ private static let pause = "argocd.argoproj.io/skip-reconcile"
     let namespace: String
     private let expected: [String]
     private let excepted: [String]
@@ -103,11 +106,15 @@ struct ApplicationsHealthy: Probe, Component {
             let all = try await testbed.list(Application.self, at: path).filter {
                 !excepted.contains($0.metadata.name)
             }
-            let waiting = all.filter { $0.metadata.annotations?[Self.refresh] != nil }.map(\.metadata.name)
+            if all.contains(where: \.isPaused) { return all }
+ let waiting = all.filter { $0.metadata.annotations?[Self.refresh] != nil }.map(\.metadata.name)
             guard waiting.isEmpty else {
                 throw NotYet("it has not refreshed \(waiting.joined(separator: ", "))")
             }
             return all
+        }
+        if let paused = applications.first(where: \.isPaused) {
+            throw Hopeless("\(paused.metadata.name) is paused by the annotation \(Self.pause)")
         }
         let names = applications.map(\.metadata.name)
         let problems =

@@ -51,6 +51,24 @@ package final class BringUp: Sendable {
         obstacle?.words.withLock { $0 = String(words.prefix { !$0.isNewline }.prefix(160)) }
     }
 
+    /// Runs `body`, and every few seconds tells what it is waiting for, unless that is the same as last time.
+    package static func tellingObstacles(_ tell: @escaping @Sendable (String) -> Void, _ body: () async throws -> Void)
+        async throws
+    {
+        let obstacle = Obstacle()
+        let heartbeat = Task {
+            var told: String?
+            while true {
+                try await Task.sleep(for: .seconds(told == nil ? 4 : 10))
+                guard let words = obstacle.words.withLock({ $0.take() }), words != told else { continue }
+                tell(words)
+                told = words
+            }
+        }
+        defer { heartbeat.cancel() }
+        try await $obstacle.withValue(obstacle, operation: body)
+    }
+
     /// Runs one step, and reports when it begins, from time to time while it runs, and how long it took.
     package func step<Result: Sendable>(
         _ name: String, _ body: @Sendable () async throws -> Result

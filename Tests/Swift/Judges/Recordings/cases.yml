@@ -6,6 +6,7 @@
 #   runbook    followed in place of the lab's own
 #   edits      changes of the manifest, as old text and new text; SOON is a time between `after` and the case
 #   rewrites   the same for RECOVERY.md
+#   aftermath  an entry of Tests/Labs/verdicts/aftermath.py, which edits the runbook of `cluster`
 #   learns     the surveys of its quiet runs are saved too, and the replay learns the masks from them
 #   after      a drill that runs first, and leaves its quiet runs in the cache
 #   variables  set for the run
