@@ -1,4 +1,4 @@
-"""Reads a machine's users and groups. New ones do not count, and a rebuilt machine may number them differently."""
+"""Reads a machine's users and groups. logins.py judges new ones, and a rebuilt machine may number them differently."""
 
 import re
 

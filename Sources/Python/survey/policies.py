@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from place import Json
+Json = dict[str, Any]
 
 TOKEN = re.compile(r'(?:#|//)[^\n]*|/\*.*?\*/|("(?:[^"\\]|\\.)*"|[\w.-]+|[][{}])', re.DOTALL)
 WRITING = {"create", "update", "patch", "delete", "sudo", "write"}
