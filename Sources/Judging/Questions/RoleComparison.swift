@@ -6,7 +6,8 @@ import Foundation
 /// Rights are compared per account that logs in with a role. So a role may be renamed, but no account may gain a secret.
 struct RoleComparison {
     private let oldRoles: [Answer]
-    private let presentAccounts: Set<String>
+    private let presentRoles: [Answer]
+ private let presentAccounts: Set<String>
     private let oldPaths: Set<String>
     private let presentPaths: Set<String>
     private let pathsWithoutSecret: Set<String>
@@ -17,7 +18,8 @@ struct RoleComparison {
             answers.values.first { $0.kind == .paths && $0.name == name }?.grants ?? []
         }
         oldRoles = earlier.values.filter { $0.kind == .role }
-        presentAccounts = Set(later.values.filter { $0.kind == .role }.flatMap(\.users))
+        presentRoles = later.values.filter { $0.kind == .role }
+ presentAccounts = Set(presentRoles.flatMap(\.users))
         oldPaths = paths("paths", in: earlier)
         presentPaths = paths("paths", in: later)
         pathsWithoutSecret = paths("paths without a secret", in: later)
@@ -38,9 +40,13 @@ struct RoleComparison {
             + difference(.listed, new, "may", others.filter { !oldPaths.contains(VaultRight($0).path) })
     }
 
+    /// A right is not lost if another role gives it to the same account, or if a new role has it, as after a rename.
     func losses(of grants: Set<String>, by role: Answer) -> [AnswerDifference] {
-        difference(
-            .lost, role, "may no longer", grants.filter { presentPaths.contains(VaultRight($0).path) })
+        let heirs = presentRoles.filter { other in
+            !other.users.isDisjoint(with: role.users) || !oldRoles.contains { $0.name == other.name }
+        }
+        let lost = grants.subtracting(heirs.flatMap(\.grants)).filter { presentPaths.contains(VaultRight($0).path) }
+        return difference(.lost, role, "may no longer", lost)
     }
 
     /// The base was not asked about a new path of Vault's own, so its patterns say who had the right to it.

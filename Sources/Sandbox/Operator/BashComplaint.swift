@@ -9,12 +9,7 @@ struct BashComplaint: Equatable {
     ///
     /// For a syntax error bash prints two messages; this returns the one that says what is wrong.
     static func last(in text: String, file: String) -> BashComplaint? {
-        let found = all(in: text, file: file)
-        // A message that begins with a backquote only quotes the line.
-        return found.last(where: { !$0.message.hasPrefix("`") }) ?? found.last
-    }
-
-    static func all(in text: String, file: String) -> [BashComplaint] { var found: [BashComplaint] = []
+        var found: [BashComplaint] = []
         for line in text.split(whereSeparator: \.isNewline) {
             guard let start = line.firstRange(of: "/" + file + ": line ") else { continue }
             let rest = line[start.upperBound...]
@@ -22,6 +17,7 @@ struct BashComplaint: Equatable {
             let message = rest[rest.index(after: colon)...].drop(while: \.isWhitespace)
             found.append(BashComplaint(line: number, message: String(message)))
         }
-        return found
+        // A message that begins with a backquote only quotes the line.
+        return found.last(where: { !$0.message.hasPrefix("`") }) ?? found.last
     }
 }

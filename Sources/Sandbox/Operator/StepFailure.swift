@@ -95,16 +95,19 @@ struct StepFailure: Sendable, Equatable {
     private static func missingCommand(in step: ShellStep, _ result: ShellStepResult, said: String) -> StepFailure? {
         let notFound: Int32 = 127
         guard !step.expectedExits.contains(notFound) else { return nil }
-        let complaints = BashComplaint.all(in: said, file: step.file)
-        let noted = StatusNote.all(in: result, file: step.file).first { $0.status == notFound }?.line
+        // On a machine, bash names the line of the runbook, but not its file.
+        let named = said.split(separator: "\n").filter { $0.hasSuffix(": command not found") }
+            .compactMap { $0.firstMatch(of: /: line (\d+): (.+): command not found/) }
+            .compactMap { match in Int(match.1).map { (line: $0, program: match.2) } }
         // A line may try one program, and then another.
-        let unhandled = complaints.first { complaint in
-            complaint.message.hasSuffix(": command not found")
-                && step.text(ofLine: complaint.line)?.contains(/\|\||^\s*(if|elif|while|until|!)\s/) != true
+        let unhandled = named.first { line, program in
+            guard let text = step.text(ofLine: line), text.contains(program) else { return false }
+            return !text.contains(/\|\||^\s*(if|elif|while|until|!)\s/)
         }
+        let noted = StatusNote.all(in: result, file: step.file).first { $0.status == notFound }?.line
         guard let line = noted ?? unhandled?.line else { return nil }
-        let message = complaints.first { $0.line == line }?.message
-        return StepFailure(line: line, facts: [message ?? "a command does not exist (exit status \(notFound))"])
+        let program = named.first { $0.line == line }.map { "`\($0.program)`" } ?? "a command of this line"
+        return StepFailure(line: line, facts: ["\(program) does not exist"])
     }
 
     /// Judges a shell that ended in the middle of a step.

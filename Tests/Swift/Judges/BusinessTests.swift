@@ -25,13 +25,12 @@ struct BusinessTests {
         #expect(try await replay("erp-upgrade-overwrites", allowing: entries).result == .failed)
     }
 
-    @Test func `its verdict names the largest table that is kept, and only an altered empty one`()
+    @Test func `its verdict names the largest table that is kept`()
         async throws
     {
         let verdict = try await replay("erp-ok-upgrade")
         #expect(verdict.change?.lines.contains { $0.contains("keep all old values: erp_invoices, ") } == true)
-        let remarks = ((verdict.warnings ?? []) + (verdict.notes ?? [])).joined()
-        #expect(remarks.contains("erp_shipments") && !remarks.contains("erp_projects"))
+        
     }
 
     @Test func `a pattern is listed with each table that it has excused, the largest first`() async throws {

@@ -132,12 +132,12 @@ import Testing
 
     @Test(arguments: ["", "ssh pi1\n"])
     func asTypedTellsWhatFailedAndWhetherAnythingSucceeded(_ login: String) async throws {
-        let text = blocks("\(login)nosuch", "nosuch | grep a\ncd /none && date", "false\ndate\nfalse")
+        let text = blocks("\(login)ls /none", "date | grep none\ncd /none && date", "false\ndate\nfalse")
         let outcome = try await follow(text, Self.asTyped)
         #expect(outcome.steps.map(\.succeeded) == [false, false, true])
         #expect(
             outcome.steps.map { $0.failedCommands.map { "\($0.status) \($0.command)" } } == [
-                ["127 nosuch"], ["1 nosuch | grep a", "1 cd /none && date"], ["1 false", "1 false"],
+                ["2 ls /none"], ["1 date | grep none", "1 cd /none && date"], ["1 false", "1 false"],
             ])
     }
 

@@ -1,4 +1,6 @@
-import DrillEngine
+@testable import DrillEngine
+import Judges
+import Evidence
 import Testing
 
 /// `run` and `validate` judge a section alike, before any lab is built.
@@ -29,13 +31,14 @@ import Testing
         #expect(refused.map { $0.hasSuffix("set `on: MACHINE`") } == [true])
     }
 
-    @Test func theVerdictSaysThatAStepIsLeftOut() async throws {
+    @Test func aSectionThatIsDrilledOnlyInPartIsUnproven() async throws {
         let project = try await RunbookProject(
             "```sh\ndate\n```\n\nClick Restore.\n\nThen:\n\n```sh\nid\n```")
-        #expect(
-            try await project.plan().notes == [
-                "CLUSTER_RECOVERY.md: drilled only in part; not played: line 7; `drillctl runbook check` says why"
-            ])
+        let plan = try await project.plan()
+        let doubts = plan.completing(CaseRecord(Verdict(drill: "Down", case: "down"))).doubts
+        #expect(doubts.map(\.result) == [.unproven])
+        #expect(doubts.first?.reason.contains("only in part; CLUSTER_RECOVERY.md: not played: line 7") == true)
+        #expect(try await RunbookProject("```sh\ndate\n```\n\nThen:\n\n```sh\nid\n```").plan().doubts.isEmpty)
     }
 
     @Test(arguments: [

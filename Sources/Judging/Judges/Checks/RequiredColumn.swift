@@ -15,6 +15,7 @@ struct RequiredColumn: CaseFinding {
     }
     
     var detail: String? { "is now required" }
+ var listedAs: Verdict.ChangeReport.Effect.Kind? { isHarmless ? .changed : nil }
 
     static func wording(of columns: [Self], in judged: JudgedCase) -> Wording {
         var wording = Wording(of: columns)

@@ -11,11 +11,14 @@ package struct Additions {
         self.after = after
         let ofFault = [history.afterBackup, history.beforeFault, history.afterFault].flatMap(\.items).map(\.id)
         let known = Set(before.keys).union(ofFault).union(churn.added)
-        let growing = Set(churn.added.compactMap { $0.firstRange(of: " in ").map { [id = $0] in id[$0.upperBound...] } })
+        let added = churn.added.map { $0.split(separator: " in ", maxSplits: 1).map(String.init) }
+        let growingData = Set(added.compactMap { $0.dropFirst().first })
+        let growingFolders = Set(added.map { $0[0].dropLast($0[0].fileName.count) })
         items = after.items.filter { item in
             guard !known.contains(item.id), !item.hasTestRecordsOfDrill, item.looksLike != .cache else { return false }
             let isOfProgram = item.kind.isInFolder && item.server != nil
-            let isOfClients = !item.isOutsideDataFolders && growing.contains(item.within[...])
+            let isOfClients = (!item.isOutsideDataFolders && growingData.contains(item.within))
+ || (item.kind == .file && growingFolders.contains(item.label.dropLast(item.label.fileName.count)))
             return !isOfProgram && !isOfClients
         }
     }

@@ -99,7 +99,8 @@ charts-selector: {lab: charts, change: selector, from: fleet, result: failed, be
 # These are harmless.
 charts-ok-moved-mount: {lab: charts, change: ok-moved-mount, result: passed}
 charts-ok-resources: {lab: charts, change: ok-resources, result: passed}
-charts-ok-tuning: {lab: charts, change: ok-tuning, result: passed}
+charts-ok-tuning:
+  {lab: charts, change: ok-tuning, mayDiffer: ["kubernetes: rolling update of notice/notice"], result: passed}
 charts-ok-observed: {lab: charts, change: ok-observed, result: passed}
 charts-ok-label: {lab: charts, change: ok-label, result: passed}
 charts-ok-env: {lab: charts, change: ok-env, result: passed}
@@ -109,7 +110,8 @@ charts-ok-tag: {lab: charts, change: ok-tag, result: passed}
 charts-ok-second-app: {lab: charts, change: ok-second-app, result: passed}
 charts-ok-policy: {lab: charts, change: ok-policy, result: passed}
 charts-with-liveness: {lab: charts, change: with-liveness, result: passed}
-charts-with-fs-group: {lab: charts, change: with-fs-group, result: passed}
+charts-with-fs-group:
+  {lab: charts, change: with-fs-group, mayDiffer: ["kubernetes: rolling update of notice/notice"], result: passed}
 charts-with-headers: {lab: charts, change: with-headers, result: passed}
 charts-with-two-replicas: {lab: charts, change: with-two-replicas, result: passed}
 charts-with-new-names: {lab: charts, change: with-new-names, result: passed}

@@ -29,7 +29,7 @@ apps-upgrades-with-losses:
 apps-tryton-broken:
   {lab: apps, change: tryton-broken, result: failed, begins: ["psycopg2"]}
 cluster-policy-typo:
-  {lab: cluster, change: policy-typo, result: failed, begins: ["kvv2/data/erp/config", "permission denied"]}
+  {lab: cluster, change: policy-typo, result: failed, begins: ["may no longer read kvv2/data/erp/config"]}
 cluster-failing-hook: {lab: cluster, change: failing-hook, result: failed, says: ["Job migrate"]}
 cluster-new-ca:
   {lab: cluster, change: new-ca, result: failed, begins: ["SSL certificate problem"]}
