@@ -17,9 +17,9 @@ struct WorkloadCheckTests {
     @Test(arguments: ["liveness", "restart-target", "two-writers", "no-drain", "rolling-update", "lease-read-once"])
     func `the advised entry is enough, and is listed for the approval`(name: String) async throws {
         let entries = try await replay(name).reason.matches(of: /--may-differ '(.*?)'/).map { String($0.1) }
-        let found = try await replay(name) { $0.rules?.mayDiffer = entries }
-        #expect(found.result == .passed, "\(found.reason)")
-        #expect(found.change?.count(of: .declared) == 1)
+        let found = try await replay(name) { $0.rules?.mayDiffer += entries }
+ #expect(found.result == .passed, "\(found.reason)")
+ #expect(found.change?.effects.count { $0.kind == .declared && entries.contains($0.what) } == 1)
     }
 
     @Test func `a lease that the base has not renewed either is not blamed on the change`() async throws {

@@ -21,7 +21,10 @@ struct RotateLeases: Phase {
             '[.items[] | select(.spec.destination.name == $secret)][0] // error("it is no VaultDynamicSecret")')
         """#
 
-    private static let revoking = #"vault lease revoke -sync -prefix "$(jq -r '"\(.spec.mount)/\(.spec.path)"' <<<"$lease")""#
+    private static let revoking = #"""
+        [ ! -e /safe/cluster-keys.json ] || export VAULT_TOKEN=$(jq -r .root_token /safe/cluster-keys.json)
+        vault lease revoke -sync -prefix "$(jq -r '"\(.spec.mount)/\(.spec.path)"' <<<"$lease")"
+        """#
 
     /// A new annotation makes the operator read from Vault at once.
     private static let renewing = #"""

@@ -116,7 +116,9 @@ charts-with-headers: {lab: charts, change: with-headers, result: passed}
 charts-with-two-replicas: {lab: charts, change: with-two-replicas, result: passed}
 charts-with-new-names: {lab: charts, change: with-new-names, result: passed}
 charts-lease-read-again:
-  {lab: charts, change: lease-read-again, result: passed, lists: ["was rotated, and the app has read its file again"]}
+  {lab: charts, change: lease-read-again, mayDiffer: &variables ["kubernetes: variable PG*"], result: passed,
+   lists: ["was rotated, and the app has read its file again"]}
 charts-lease-read-once:
-  {lab: charts, change: lease-read-once, result: failed, says: ["lease of shop/shop", "has not read its file again"]}
+  {lab: charts, change: lease-read-once, mayDiffer: *variables, result: failed,
+   says: ["lease of shop/shop", "has not read its file again"]}
 charts-ok-rewritten-state: {lab: charts, base: rewrites-state, change: ok-variable, result: passed}
