@@ -254,6 +254,7 @@ def lease_in_a_file(script):
     ]
 
 
+SHUFFLE = "seq 500 | shuf | gzip >/documents/state"
 LOGIN = "export PGUSER=`cat /lease/username` PGPASSWORD=`cat /lease/password`"
 
 CHANGES = {
@@ -262,7 +263,14 @@ CHANGES = {
         f"printf '#!/bin/sh\\n{LOGIN}\\nexec /bin/psql \"$@\"\\n' >/tmp/psql; chmod +x /tmp/psql; export PATH=/tmp:/bin"
     ),
     # As Pushgateway does, it writes the same data in another order whenever its pod is replaced.
-    "rewrites-state": [shop_starts_with("seq 500 | shuf | tr '\\n' '\\0' >/documents/state; exec /start")],
+    "rewrites-state": [
+        shop_starts_with(f"[ -e /documents/state ] || {SHUFFLE}; exec /start"),
+        (
+            SHOP + "app.yaml",
+            "          env:\n",
+            f"          lifecycle: {{preStop: {{exec: {{command: [sh, -c, {json.dumps(SHUFFLE)}]}}}}}}\n          env:\n",
+        ),
+    ],
     "ok-variable": [(SHOP + "app.yaml", "          env:\n", "          env:\n            - {name: TZ, value: UTC}\n")],
     # A base with a third app, which waits for the shop at its start, and has a job that asks the links.
     "board": [*app("board", text=BOARD), ("board/job.yaml", None, COUNT), ("board/settings.yaml", None, SETTINGS)],
