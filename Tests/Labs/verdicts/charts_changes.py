@@ -254,7 +254,6 @@ def lease_in_a_file(script):
     ]
 
 
-SHUFFLE = "seq 500 | shuf | gzip >/documents/state"
 LOGIN = "export PGUSER=`cat /lease/username` PGPASSWORD=`cat /lease/password`"
 
 CHANGES = {
@@ -262,15 +261,8 @@ CHANGES = {
     "lease-read-again": lease_in_a_file(
         f"printf '#!/bin/sh\\n{LOGIN}\\nexec /bin/psql \"$@\"\\n' >/tmp/psql; chmod +x /tmp/psql; export PATH=/tmp:/bin"
     ),
-    # As Pushgateway does, it writes the same data in another order whenever its pod is replaced.
-    "rewrites-state": [
-        shop_starts_with(f"[ -e /documents/state ] || {SHUFFLE}; exec /start"),
-        (
-            SHOP + "app.yaml",
-            "          env:\n",
-            f"          lifecycle: {{preStop: {{exec: {{command: [sh, -c, {json.dumps(SHUFFLE)}]}}}}}}\n          env:\n",
-        ),
-    ],
+    # Each new pod writes the same data with other bytes, and a reboot does not.
+    "rewrites-state": [shop_starts_with("(hostname; seq 500) | gzip >/documents/state; exec /start")],
     "ok-variable": [(SHOP + "app.yaml", "          env:\n", "          env:\n            - {name: TZ, value: UTC}\n")],
     # A base with a third app, which waits for the shop at its start, and has a job that asks the links.
     "board": [*app("board", text=BOARD), ("board/job.yaml", None, COUNT), ("board/settings.yaml", None, SETTINGS)],
