@@ -199,7 +199,8 @@ let package = Package(
             "JobWatching", in: "Lab",
             [
                 "Basics", "Boundary", "DrillLab", "DrillManifest", "EmbeddedPython", "Evidence",
-                "FaultsAndProbes", "Ledger", "Machines", "Provisioning", "Runbooks", "StrictYAML", "Surveys",
+                "FaultsAndProbes", "Findings", "Ledger", "Machines", "Provisioning", "Runbooks", "StrictYAML",
+                "Surveys",
             ]),
         module(
             "HostDoctor", in: "Lab",
@@ -245,7 +246,10 @@ let package = Package(
             ["Boundary", "DrillEngine", "DrillManifest", "Machines", "DrillLab", subprocess, system]),
         module(
             "GameDay", in: "Features",
-            ["DrillEngine", "DrillLab", "DrillManifest", "Evidence", "Machines", "Report", "Runbooks"]),
+            [
+                "Basics", "DrillEngine", "DrillLab", "DrillManifest", "Evidence", "Machines", "Report",
+                "Runbooks",
+            ]),
         module(
             "GatePlanning", in: "Features",
             [

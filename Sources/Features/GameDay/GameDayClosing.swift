@@ -12,8 +12,9 @@ package struct GameDayClosing: Sendable {
     /// The headings of the lines' columns.
     package static let heads = ["PROFILE", "SECTION", "VERDICT", "CASES", "RECOVERY AT MOST"]
 
-    package init(_ plan: GameDayPlan, _ board: GameDayBoard, data: [DataTable]) { var allPassed = data.allSatisfy { $0.result == .passed }
- let ofSections = plan.rows.map { row in
+    package init(_ plan: GameDayPlan, _ board: GameDayBoard, data: [DataTable]) {
+        var allPassed = data.allSatisfy { $0.result == .passed }
+        let ofSections = plan.rows.map { row in
             let asked = plan.asked(in: row)
             let verdicts = asked.filter { !plan.leftOut.contains($0) || board.hasAnswer($0) }.map(
                 board.verdict)
@@ -34,7 +35,10 @@ package struct GameDayClosing: Sendable {
         }
         let ofBackups = data.filter { !$0.rows.isEmpty || !$0.isKnown }.map { table in
             let gaps = table.rows.count(where: \.isOpenGap)
-            return [table.profile, "The backups", table.result.rawValue, table.isKnown ? gaps.counting("gap") : "-", "-"]
+            return [
+                table.profile, "The backups", table.result.rawValue,
+                table.isKnown ? gaps.counting("gap") : "-", "-",
+            ]
         }
         lines = ofSections + ofBackups
         self.allPassed = allPassed

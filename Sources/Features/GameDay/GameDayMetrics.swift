@@ -13,7 +13,8 @@ package struct GameDayMetrics: Sendable {
             guard !samples.isEmpty else { return [] }
             let lines = samples.map { labels, value in
                 let pairs = labels.map { name, text in
-                    let escaped = text.replacing("\\", with: #"\\"#).replacing("\"", with: #"\""#).replacing("\n", with: #"\n"#)
+                    let escaped = text.replacing("\\", with: #"\\"#).replacing("\"", with: #"\""#).replacing(
+                        "\n", with: #"\n"#)
                     return "\(name)=\"\(escaped)\""
                 }
                 return "\(name)\(pairs.isEmpty ? "" : "{\(pairs.joined(separator: ","))}") \(value)"
@@ -38,14 +39,17 @@ package struct GameDayMetrics: Sendable {
             .flatMap { Double($0.dropFirst(Self.lastPass.count + 1)) }
         let time = now.timeIntervalSince1970.rounded()
         let lines = metrics(at: time, lastPass: hasPassed ? time : passed).flatMap(\.lines)
-        try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try FileManager.default.createDirectory(
+            at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
         try Data((lines.joined(separator: "\n") + "\n").utf8).write(to: file, options: .atomic)
     }
 
     private func metrics(at time: Double, lastPass: Double?) -> [Metric] {
         func ofCases(_ value: (Verdict?) -> Double?) -> [(KeyValuePairs<String, String>, Double)] {
             cases.compactMap { one in
-                value(one.verdict).map { (["profile": one.profile, "drill": one.drill, "case": one.name], $0) }
+                value(one.verdict).map {
+                    (["profile": one.profile, "drill": one.drill, "case": one.name], $0)
+                }
             }
         }
         return [
@@ -53,7 +57,8 @@ package struct GameDayMetrics: Sendable {
                 name: "recovery_gameday_last_run_timestamp_seconds", help: "When the last game day ended.",
                 samples: [([:], time)]),
             Metric(
-                name: Self.lastPass, help: "When a game day last passed.", samples: [lastPass].compactMap(\.self).map { ([:], $0) }),
+                name: Self.lastPass, help: "When a game day last passed.",
+                samples: [lastPass].compactMap(\.self).map { ([:], $0) }),
             Metric(
                 name: "recovery_gameday_success", help: "Whether the last game day passed.",
                 samples: [([:], hasPassed ? 1 : 0)]),
@@ -65,7 +70,9 @@ package struct GameDayMetrics: Sendable {
                 samples: ofCases { $0?.recoverySeconds }),
             Metric(
                 name: "recovery_gameday_backup_gaps", help: "The gaps in the backups that are not accepted.",
-                samples: data.filter(\.isKnown).map { (["profile": $0.profile], Double($0.rows.count(where: \.isOpenGap))) }),
+                samples: data.filter(\.isKnown).map {
+                    (["profile": $0.profile], Double($0.rows.count(where: \.isOpenGap)))
+                }),
         ]
     }
 }

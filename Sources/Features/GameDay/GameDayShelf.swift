@@ -10,9 +10,9 @@ package struct GameDayShelf: Sendable {
     package init(of store: EvidenceStore) { root = store.root.appending(path: "gameday") }
 
     /// Its path is the same each month, so that a collector can read it.
- package var metrics: URL { root.appending(path: "metrics.prom") }
+    package var metrics: URL { root.appending(path: "metrics.prom") }
 
- package func folder(of state: GameDayState) -> URL { root.appending(path: state.id) }
+    package func folder(of state: GameDayState) -> URL { root.appending(path: state.id) }
 
     /// The game day that began last; nil if there is none.
     ///

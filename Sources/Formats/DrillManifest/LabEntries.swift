@@ -15,12 +15,18 @@ extension ProfileManifest {
         package let inventory: String?
 
         init(_ node: YAMLNode) throws {
-            let keys = try node.mapping(keys: ["networks", "names", "backupEvery", "acceptedGaps", "inventory"])
+            let keys = try node.mapping(keys: [
+                "networks", "names", "backupEvery", "acceptedGaps", "inventory",
+            ])
             networks = try keys.require("networks").oneOrMany()
             names = try keys["names"]?.oneOrMany().map { try $0.string() } ?? []
             backupEvery = try keys["backupEvery"]?.duration()
             acceptedGaps = try (keys["acceptedGaps"]?.entries() ?? []).map {
-                ($0.key, try $0.value.string(matching: /(?s).*\S.*/, "the reason why production can live with this gap"))
+                (
+                    $0.key,
+                    try $0.value.string(
+                        matching: /(?s).*\S.*/, "the reason why production can live with this gap")
+                )
             }
             inventory = try keys["inventory"]?.string()
         }

@@ -12,8 +12,8 @@ package struct DataTable: Sendable {
         case notScheduled
         /// Both are in seconds.
         case tooRare(pause: Double, allowed: Double)
-        
- package var words: String {
+
+        package var words: String {
             switch self {
             case .notSaved: "no job saves it"
             case .notKnown: "it is not known what saves it"
@@ -22,7 +22,7 @@ package struct DataTable: Sendable {
             case .notScheduled: "no schedule is known for its copy"
             case .tooRare(let pause, let allowed):
                 "its copy can be \(pause.asPause) old, but only \(allowed.asPause) may be lost"
-            
+
             }
         }
     }
@@ -48,19 +48,20 @@ package struct DataTable: Sendable {
     /// The rows, with the worst gap first; empty if ``isKnown`` is false.
     package let rows: [Row]
     /// The lines below the table: each gap, the data that has no row, and what to do.
- package let footnotes: [String]
+    package let footnotes: [String]
     /// False if the lab could not be read.
     package let isKnown: Bool
 
     /// - Parameter rows: Nil if the lab could not be read.
     package init(profile: String, rows: [Row]?, remarks: [String]) {
         self.profile = profile
-        
+
         isKnown = rows != nil
         self.rows = (rows ?? []).sorted { one, other in
             guard one.gap != other.gap else { return one.data < other.data }
-            return one.gap.map { gap in other.gap.map { gap < $0 } ?? true } ?? false }
- footnotes = Self.footnotes(on: self.rows, remarks: remarks)
+            return one.gap.map { gap in other.gap.map { gap < $0 } ?? true } ?? false
+        }
+        footnotes = Self.footnotes(on: self.rows, remarks: remarks)
     }
 
     package var result: Verdict.Result {
@@ -77,7 +78,8 @@ package struct DataTable: Sendable {
     private static func footnotes(on rows: [Row], remarks: [String]) -> [String] {
         let gaps = rows.compactMap { row in
             row.gap.map { gap in
-                row.acceptance.map { "accepted: \(row.data): \(gap.words) (\($0))" } ?? "gap: \(row.data): \(gap.words)"
+                row.acceptance.map { "accepted: \(row.data): \(gap.words) (\($0))" }
+                    ?? "gap: \(row.data): \(gap.words)"
             }
         }
         let next = rows.first(where: \.isOpenGap).map {

@@ -24,7 +24,7 @@ protocol CaseFinding: Finding {
 
     /// The reason of a verdict, from findings that have the same aspect and the same fate.
     static func wording(of findings: [Self], in judged: JudgedCase) -> Wording
-    }
+}
 
 extension CaseFinding {
     var wait: Objection.Wait? { nil }
@@ -35,7 +35,7 @@ extension CaseFinding {
     var listedAs: Verdict.ChangeReport.Effect.Kind? { nil }
 
     static func wording(of findings: [Self], in judged: JudgedCase) -> Wording { Wording(of: findings) }
-    
+
 }
 
 /// How a verdict explains the findings that have decided it.

@@ -49,8 +49,10 @@ struct CheckResult {
 
     /// The notes on the findings that pass without an entry; a change lists most of them as effects.
     func notes(listingEffects: Bool) -> [String] {
-        findings.filter { [.inBase, .harmless].contains($0.fate) && !(listingEffects && Self.effect($0) != nil) }
-            .compactMap(\.finding.note)
+        findings.filter {
+            [.inBase, .harmless].contains($0.fate) && !(listingEffects && Self.effect($0) != nil)
+        }
+        .compactMap(\.finding.note)
     }
 
     /// A declared finding is listed as such, so that the gate asks for its approval.

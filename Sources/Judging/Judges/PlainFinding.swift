@@ -51,7 +51,8 @@ struct PlainFinding: CaseFinding {
         let entries = findings.map(\.subject).distinct
         switch findings[0].kind {
         case .harm(let remedy):
-            wording.suggestion = Suggestion(remedy: remedy, condition: "Only if you mean this,", entries: entries)
+            wording.suggestion = Suggestion(
+                remedy: remedy, condition: "Only if you mean this,", entries: entries)
         case .doubt(let check):
             wording.suggestion = Suggestion(condition: "\(check), and then", entries: entries)
         case .effect, .ofBase: break

@@ -23,7 +23,9 @@ package struct QuietRunNeed: Sendable {
 
     /// Finds the next quiet run; nil if every difference is explained, or if no further quiet run can change the result.
     package init?(of record: CaseRecord) {
-        guard let survey = record.survey, let rules = record.rules, record.ending?.cause != .leftBehind else { return nil }
+        guard let survey = record.survey, let rules = record.rules, record.ending?.cause != .leftBehind else {
+            return nil
+        }
         var isAlreadyUnproven = false
         for index in survey.readings.indices {
             let compared = ComparedReading(at: index, of: survey, in: record, by: rules)
@@ -83,7 +85,8 @@ private struct ComparedReading {
         guard record.change != nil else { return false }
         if Ruling.hasFailedEarly(record) { return true }
         // Some losses never happen by themselves, such as a dropped column.
-        return comparison.differences.contains(where: \.neverHappensByItself) || (index == 0 && comparison.hasFinalLoss)
+        return comparison.differences.contains(where: \.neverHappensByItself)
+            || (index == 0 && comparison.hasFinalLoss)
     }
 
     /// Nil if the case has tried all plans and needs no repetition, or if the latest quiet run ended with an error.

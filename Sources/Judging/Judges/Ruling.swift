@@ -10,9 +10,11 @@ package enum Ruling {
     private static var checks: [any Check.Type] {
         [
             HealthCheck.self, WritesCheck.self, CrashCheck.self, StoreOutageCheck.self, WorkloadCheck.self,
-            ServicesCheck.self, PageOutageCheck.self, RefusalCheck.self, AftermathCheck.self, DataCheck.self, AnswersCheck.self,
+            ServicesCheck.self, PageOutageCheck.self, RefusalCheck.self, AftermathCheck.self, DataCheck.self,
+            AnswersCheck.self,
             VisitCheck.self,
-            JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self, OldDataCheck.self, UnappliedCheck.self, CourseCheck.self, HostCheck.self,
+            JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self, OldDataCheck.self,
+            UnappliedCheck.self, CourseCheck.self, HostCheck.self,
         ]
     }
 
@@ -46,7 +48,7 @@ package enum Ruling {
             WritesCheck.self, CrashCheck.self, StoreOutageCheck.self, WorkloadCheck.self, ServicesCheck.self,
         ]
         if record.isDrill { quick.append(AftermathCheck.self) }
- // A drill also ends if its reboot has lost writes.
+        // A drill also ends if its reboot has lost writes.
         if record.isDrill, record.ledger.readings.last?.occasion == .booted { quick.append(BootCheck.self) }
         return JudgedCase(record).results(of: quick).flatMap(\.complaints).filter(\.isFinal).gravest
     }
@@ -64,7 +66,7 @@ package enum Ruling {
             case .survey: isLossCertain ? 0 : 1
             case .notSeen, .budget: 2
             case .noOldData: 3
- case .notApplied: 4
+            case .notApplied: 4
             default: 1
             }
         }

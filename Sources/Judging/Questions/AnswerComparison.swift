@@ -102,7 +102,9 @@ package struct AnswerComparison: Sendable {
         case .port where new.outcome == .works:
             return [.init(.listed, new, "can now be reached from outside its machine")]
         case .page where [.missing, .broken, .silent].contains(new.outcome):
-            return [.init(hasFailedAlike(new) ? .listed : .lost, new, "is newly linked, and gives \(new.said)")]
+            return [
+                .init(hasFailedAlike(new) ? .listed : .lost, new, "is newly linked, and gives \(new.said)")
+            ]
         case .stranger:
             return admissions(new.grants, of: new)
         case .role:
@@ -116,7 +118,9 @@ package struct AnswerComparison: Sendable {
 
     /// Whether the same site has such dead links in the base, as it has if the lab does not serve its style sheets.
     private func hasFailedAlike(_ page: Answer) -> Bool {
-        earlier.values.contains { $0.kind == .page && $0.site == page.site && $0.outcome == page.outcome && $0.matters }
+        earlier.values.contains {
+            $0.kind == .page && $0.site == page.site && $0.outcome == page.outcome && $0.matters
+        }
     }
 
     /// An app may give its errors with status 200, so a page must still show the tables that it showed.
@@ -213,7 +217,8 @@ package struct AnswerComparison: Sendable {
         answer.portLabel.flatMap { later[$0] }?.outcome != .silent
     }
 
-    private func admissions(_ deeds: Set<String>, of answer: Answer) -> [AnswerDifference] { guard let first = deeds.min() else { return [] }
+    private func admissions(_ deeds: Set<String>, of answer: Answer) -> [AnswerDifference] {
+        guard let first = deeds.min() else { return [] }
         let more = deeds.count > 1 ? ", and for \((deeds.count - 1).counting("more login"))" : ""
         return [.init(.opened, answer, "need no password to \(first)\(more)")]
     }

@@ -7,7 +7,7 @@ import Foundation
 struct RoleComparison {
     private let oldRoles: [Answer]
     private let presentRoles: [Answer]
- private let presentAccounts: Set<String>
+    private let presentAccounts: Set<String>
     private let oldPaths: Set<String>
     private let presentPaths: Set<String>
     private let pathsWithoutSecret: Set<String>
@@ -19,7 +19,7 @@ struct RoleComparison {
         }
         oldRoles = earlier.values.filter { $0.kind == .role }
         presentRoles = later.values.filter { $0.kind == .role }
- presentAccounts = Set(presentRoles.flatMap(\.users))
+        presentAccounts = Set(presentRoles.flatMap(\.users))
         oldPaths = paths("paths", in: earlier)
         presentPaths = paths("paths", in: later)
         pathsWithoutSecret = paths("paths without a secret", in: later)
@@ -45,7 +45,9 @@ struct RoleComparison {
         let heirs = presentRoles.filter { other in
             !other.users.isDisjoint(with: role.users) || !oldRoles.contains { $0.name == other.name }
         }
-        let lost = grants.subtracting(heirs.flatMap(\.grants)).filter { presentPaths.contains(VaultRight($0).path) }
+        let lost = grants.subtracting(heirs.flatMap(\.grants)).filter {
+            presentPaths.contains(VaultRight($0).path)
+        }
         return difference(.lost, role, "may no longer", lost)
     }
 

@@ -57,7 +57,7 @@ extension Impact {
 
     private static func containsData(_ item: LabSurvey.Item) -> Bool {
         if item.looksLikeCacheOrBackup || item.isConfiguration || item.isTableOfMigrations { return false }
- let hasRowsOrFiles = (item.count ?? 0) > 0
+        let hasRowsOrFiles = (item.count ?? 0) > 0
         if hasRowsOrFiles { return true }
         // A server has files even if it has no data, so its files do not count.
         guard item.server == nil else { return false }

@@ -159,7 +159,8 @@ extension SurveyComparison {
             switch changes.first {
             case .gone: item.kind == .claim
             case .lostColumn: true
-            case .otherRows(let some, let all, _): item.kind == .table && MaskLimit.isExceeded(by: some, of: all)
+            case .otherRows(let some, let all, _):
+                item.kind == .table && MaskLimit.isExceeded(by: some, of: all)
             default: item.kind == .table && hasLostMostOfItsData
             }
         }

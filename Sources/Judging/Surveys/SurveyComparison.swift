@@ -166,7 +166,8 @@ package struct SurveyComparison: Sendable {
 
     package var hasRewrittenFileOnClaim: Bool {
         (differences + unseen).contains { finding in
-            finding.item.kind == .file && finding.item.within.hasPrefix("volume of claim ") && finding.changes.first != .gone
+            finding.item.kind == .file && finding.item.within.hasPrefix("volume of claim ")
+                && finding.changes.first != .gone
         }
     }
 

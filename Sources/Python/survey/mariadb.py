@@ -292,7 +292,11 @@ def add_rights(place: Place, server: Json, holder: str, statements: list[str], d
         rights += re.findall("GRANT OPTION", grant.string)
         schema = (grant[2] or "").partition(".")[0].rpartition(" ")[2].strip("`")
         pattern = schema.replace("\\", "").replace("%", "*")
-        targets = [label(server)] if schema in ("*", "mysql") else [databases[one] for one in fnmatch.filter(databases, pattern)]
+        targets = (
+            [label(server)]
+            if schema in ("*", "mysql")
+            else [databases[one] for one in fnmatch.filter(databases, pattern)]
+        )
         for right in rights if targets else ():
             place.add_right(holder, f"use {right} on {grant[2]}", targets)
 

@@ -11,7 +11,9 @@ Json = dict[str, Any]
 TOKEN = re.compile(r'(?:#|//)[^\n]*|/\*.*?\*/|("(?:[^"\\]|\\.)*"|[\w.-]+|[][{}])', re.DOTALL)
 WRITING = {"create", "update", "patch", "delete", "sudo", "write"}
 # Each token may do these to itself, as the policy `default` says.
-OF_ITSELF = re.compile(r".*-self|sys/(leases/)?(renew|revoke|lookup)(/.*)?|sys/(wrapping|tools|control-group)/.*|cubbyhole/.*")
+OF_ITSELF = re.compile(
+    r".*-self|sys/(leases/)?(renew|revoke|lookup)(/.*)?|sys/(wrapping|tools|control-group)/.*|cubbyhole/.*"
+)
 
 
 def block(tokens: Iterator[str]) -> Json:
@@ -55,7 +57,7 @@ def rules(policy: str) -> dict[str, Json]:
 
 
 def deeds(own: dict[str, Json], known: dict[str, str]) -> Iterator[tuple[str, list[str]]]:
-    """What some rules allow, each with the ids of what that reaches. `known` has an id for each path that has secrets."""
+    """What some rules allow, each with the ids of what that reaches. `known` has the id of each path with secrets."""
     for path, rule in own.items():
         verbs = {*rule.get("capabilities", []), rule.get("policy")} if isinstance(rule, dict) else set()
         pattern = re.sub(r"\+|\{\{.*?\}\}", "*", path)

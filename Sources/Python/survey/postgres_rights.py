@@ -10,7 +10,8 @@ IS_LEASE = "(coalesce(l.rolvaliduntil < now() + interval '33 days', false) OR l.
 LOGINS = "pg_roles l JOIN pg_roles r ON l.rolcanlogin AND pg_has_role(l.oid, r.oid, 'MEMBER')"
 
 SERVER = f"""SELECT to_json(ARRAY(
-    SELECT DISTINCT jsonb_build_array(CASE WHEN {IS_LEASE} THEN 'of a lease' ELSE l.rolname END, deed) FROM {LOGINS}, LATERAL (
+    SELECT DISTINCT jsonb_build_array(CASE WHEN {IS_LEASE} THEN 'of a lease' ELSE l.rolname END, deed)
+    FROM {LOGINS}, LATERAL (
         SELECT 'act as a superuser' WHERE r.rolsuper
         UNION SELECT 'create roles' WHERE r.rolcreaterole AND NOT l.rolsuper
         UNION SELECT 'copy all data by replication' WHERE r.rolreplication AND NOT l.rolsuper

@@ -67,10 +67,10 @@ class Vault:
                 return
         raise Unreadable("no root token in /safe, ~/.vault-token or VAULT_TOKEN is accepted")
 
-    def ask(self, method: str, path: str, key: str = "data", empty: tuple[int, ...] = (404,), **body: str) -> Json:
+    def ask(self, method: str, path: str, key: str = "data", empty: tuple[int, ...] = (404,), **given: str) -> Json:
         """One key of an answer. `empty` has the statuses that mean that there is nothing."""
         url = f"/v1/{urllib.parse.quote(path)}" + "?help=1" * (key == "openapi")
-        self.connection.request(method, url, json.dumps(body) if body else None, headers={"X-Vault-Token": self.token})
+        self.connection.request(method, url, json.dumps(given) if given else None, headers={"X-Vault-Token": self.token})
         response = self.connection.getresponse()
         body = response.read()
         if response.status not in (200, 204, *empty):
@@ -211,7 +211,8 @@ def read_rights(place: Place, vault: Vault, rules: dict[str, dict[str, Json]], r
 
 
 def read_server(place: Place, vault: Vault, server: str) -> None:
-    rules, records = {}, {}
+    rules: dict[str, dict[str, Json]] = {}
+    records: dict[str, Json] = {}
     for name in vault.ask("LIST", "sys/policies/acl")["keys"]:
         rules[name] = policies.rules(vault.ask("GET", f"sys/policies/acl/{name}").get("policy", ""))
         facts = {"content": digest(json.dumps(rules[name], sort_keys=True).encode())}

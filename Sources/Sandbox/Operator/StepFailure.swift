@@ -92,7 +92,9 @@ struct StepFailure: Sendable, Equatable {
     }
 
     /// Finds a command that does not exist, although the shell has gone on, as it does in a pipe or without `set -e`.
-    private static func missingCommand(in step: ShellStep, _ result: ShellStepResult, said: String) -> StepFailure? {
+    private static func missingCommand(in step: ShellStep, _ result: ShellStepResult, said: String)
+        -> StepFailure?
+    {
         let notFound: Int32 = 127
         guard !step.expectedExits.contains(notFound) else { return nil }
         // On a machine, bash names the line of the runbook, but not its file.

@@ -76,7 +76,8 @@ vault token create -policy=root -format=json >/dev/null
 vault write auth/kubernetes/role/helper bound_service_account_names=default bound_service_account_namespaces=default \\
   token_policies=erp
 ssh-keygen -q -t ed25519 -N '' -f ~/spare
-ssh pi2 'sudo useradd --groups sudo helper; sudo install -D -m 600 /dev/stdin /root/.ssh/authorized_keys' <~/spare.pub""",
+ssh -n pi2 sudo useradd --groups sudo helper
+ssh pi2 sudo install -D -m 600 /dev/stdin /root/.ssh/authorized_keys <~/spare.pub""",
     ),
     "taken-back": Edit(
         DATABASE,

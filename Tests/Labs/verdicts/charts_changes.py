@@ -239,7 +239,11 @@ def with_claim(context):
 
 
 def shop_starts_with(script):
-    return (SHOP + "app.yaml", "          env:\n", f"          command: [sh, -ec, {json.dumps(script)}]\n          env:\n")
+    return (
+        SHOP + "app.yaml",
+        "          env:\n",
+        f"          command: [sh, -ec, {json.dumps(script)}]\n          env:\n",
+    )
 
 
 def lease_in_a_file(script):

@@ -45,6 +45,8 @@ def test_a_backup_must_leave_its_machine_as_often_as_the_loss_budget_says(new_pr
     assert "gap: office: database books: no copy outlives its volume and its machine" in printed
     assert re.search("1 of 1 passed.*The backups +failed", printed, re.DOTALL)
 
-    project.edit(manifest, "  names: []\n", "  names: []\n  acceptedGaps: {'office: *': The provider saves the disk.}\n")
+    project.edit(
+        manifest, "  names: []\n", "  names: []\n  acceptedGaps: {'office: *': The provider saves the disk.}\n"
+    )
     printed = project.drillctl("gameday")
     assert re.search("The backups +passed", printed) and "(The provider saves the disk.)" in printed

@@ -79,7 +79,11 @@ def after_restore(project):
 @pytest.mark.parametrize(
     ("change", "on_empty_tables", "reason"),
     [
-        ("cascade", "unproven: .*customers is empty in the lab.*--after RealBackup", f"{ROWS // 4:,} of {ROWS:,} rows are gone"),
+        (
+            "cascade",
+            "unproven: .*customers is empty in the lab.*--after RealBackup",
+            f"{ROWS // 4:,} of {ROWS:,} rows are gone",
+        ),
         ("unique-index", "passed", 'applied: the task ".+" failed on office'),
     ],
     ids=["cascade", "unique-index"],
@@ -119,7 +123,10 @@ def test_a_dump_without_rows_fails_the_drill_and_proves_no_change(empty, tmp_pat
     empty.drillctl("run", "RealBackup")
     assert empty.cases()["last night"]["result"] == "failed"
     if end == "copy customers":
-        assert "office: table customers" in empty.cases()["last night"].said or "is empty" in empty.cases()["last night"].said
+        assert (
+            "office: table customers" in empty.cases()["last night"].said
+            or "is empty" in empty.cases()["last night"].said
+        )
     office_changes.make("new-column", empty)
     assert after_restore(empty)["result"] == "unproven"
 

@@ -86,7 +86,18 @@ class Mac:
         self.home = world / "Users/Ann Lee"
         for folder in "bin", "tmp", "lima", "vm/ssh", "vm/bin", "vm/home", "vm/Users", self.home:
             (world / folder).mkdir(parents=True)
-        for name in manager, "uname", "caffeinate", "sysctl", "sw_vers", "netstat", "ssh", "vm-port", "xcode-select", "osascript":
+        for name in (
+            manager,
+            "uname",
+            "caffeinate",
+            "sysctl",
+            "sw_vers",
+            "netstat",
+            "ssh",
+            "vm-port",
+            "xcode-select",
+            "osascript",
+        ):
             (world / "bin" / name).symlink_to(STAND_INS / "mac")
         for name in "sudo", "findmnt", "stand-in":
             (world / "vm/bin" / name).symlink_to(STAND_INS / "vm")

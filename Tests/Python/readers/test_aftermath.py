@@ -5,7 +5,7 @@ import base64
 import pytest
 from survey import policies
 
-SECRET = "s3cr3t-\"value\"-of-the-lab"
+SECRET = 's3cr3t-"value"-of-the-lab'
 
 
 def test_a_secret_is_found_as_it_is_and_in_base64_and_the_search_leaves_none(machine):
@@ -23,7 +23,10 @@ POLICY = 'path "kv/a" { capabilities = ["read", "list"] }\npath "kv/b" { capabil
 @pytest.mark.parametrize(
     ("text", "is_same"),
     [
-        ('# b\npath "kv/b" {\n capabilities = ["read",] // why\n}\npath "kv/a" { capabilities = ["list","read"] }', True),
+        (
+            '# b\npath "kv/b" {\n capabilities = ["read",] // why\n}\npath "kv/a" { capabilities = ["list","read"] }',
+            True,
+        ),
         ('{"path": {"kv/b": {"capabilities": ["read"]}, "kv/a": {"capabilities": ["list", "read"]}}}', True),
         (POLICY.replace('"read", "list"', '"read"') + '\npath "kv/a" { capabilities = ["list"] }', True),
         (POLICY.replace("kv/b", "kv/*"), False),

@@ -156,7 +156,7 @@ struct FakeLab: RunningLab {
 
     func places(of secrets: [String: String]) -> SecretPlaces { SecretPlaces([:]) }
 
- func traces(after first: LabSurvey) async -> LabSurvey {
+    func traces(after first: LabSurvey) async -> LabSurvey {
         if has("broken") { try? await Task.sleep(for: .seconds(Self.lookSeconds)) }
         return LabSurvey()
     }

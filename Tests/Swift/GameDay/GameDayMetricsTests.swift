@@ -27,7 +27,8 @@ struct GameDayMetricsTests {
     }
 
     @Test func `a gap fails the backups until it is accepted, and unknown data is unproven`() {
-        var row = DataTable.Row(data: "app: /srv", savedBy: "-", copyIsOn: "-", restoredIn: "-", gap: .notSaved)
+        var row = DataTable.Row(
+            data: "app: /srv", savedBy: "-", copyIsOn: "-", restoredIn: "-", gap: .notSaved)
         #expect(DataTable(profile: "lab", rows: [row], remarks: []).result == .failed)
         row.acceptance = "It is a cache."
         #expect(DataTable(profile: "lab", rows: [row], remarks: []).result == .passed)

@@ -53,7 +53,9 @@ final class GameDaySessionTests: Sendable {
             plan, of: [try checkout.profile(named: "cluster")], on: Providers.all, in: store, say: { _ in },
             drill: drill)
         let ended = try await Task { try await session.hold(state) }.value
-        return (ended, GameDayClosing(plan, try GameDayBoard(ended, in: store), data: []), asked.withLock(\.self))
+        return (
+            ended, GameDayClosing(plan, try GameDayBoard(ended, in: store), data: []), asked.withLock(\.self)
+        )
     }
 
     @Test func `a failure does not stop the rest, and is not tried again`() async throws {

@@ -9,7 +9,9 @@ struct AftermathTests {
         var record = try await ReplayTests.record("left-quota-raised")
         record.rules?.mayDiffer = []
         let found = Ruling.verdict(on: record)
-        #expect(found.result == .failed && found.reason.contains(#"["pi1: file /etc/systemd/system/etcd.service.d/wider.conf"]"#))
+        #expect(
+            found.result == .failed
+                && found.reason.contains(#"["pi1: file /etc/systemd/system/etcd.service.d/wider.conf"]"#))
     }
 
     @Test func `a verdict lists what its section has left`() async throws {
@@ -27,27 +29,36 @@ struct AftermathTests {
     }
 
     @Test(arguments: [(false, Verdict.Result.passed), (true, .failed)])
-    func `new access is an effect of a change, unless a stranger gets it`(isOfStranger: Bool, result: Verdict.Result)
+    func `new access is an effect of a change, unless a stranger gets it`(
+        isOfStranger: Bool, result: Verdict.Result
+    )
         async throws
     {
         var record = try await ReplayTests.record("apply-ok-counts-files")
         let old = try #require(record.survey?.readings.first)
         var after = old.after
         after.rights?.append(
-            .init(holder: "office: role guest", deed: "read", targets: ["office: database books"], isOfStranger: isOfStranger))
+            .init(
+                holder: "office: role guest", deed: "read", targets: ["office: database books"],
+                isOfStranger: isOfStranger))
         record.survey?.readings[0] = .init(after, length: old.length, wait: old.wait)
         let found = Ruling.verdict(on: record)
-        #expect(found.result == result && found.change?.effects.contains { $0.what == "office: role guest" } == true)
+        #expect(
+            found.result == result
+                && found.change?.effects.contains { $0.what == "office: role guest" } == true)
     }
 
     @Test(arguments: [
         ("pi2: file /srv/app/app.ini", true), ("pi2: file /srv/app.broken/app.ini", true),
-        ("pi2: file /srv/app/app.ini.bak", true), ("pi3: file /var/log/pods/app_0123456789abcdef/1.log", true),
-        ("pi3: file /srv/app/app.ini", false), ("pi2: file /root/.bash_history", false), ("pi2: journal", false),
+        ("pi2: file /srv/app/app.ini.bak", true),
+        ("pi3: file /var/log/pods/app_0123456789abcdef/1.log", true),
+        ("pi3: file /srv/app/app.ini", false), ("pi2: file /root/.bash_history", false),
+        ("pi2: journal", false),
     ])
     func `a secret may be only where it was`(place: String, isFine: Bool) {
         let before = SecretPlaces([
-            "pi2: file /srv/app/app.ini": ["token"], "pi2: file /var/log/pods/app_fedcba9876543210/0.log": ["token"],
+            "pi2: file /srv/app/app.ini": ["token"],
+            "pi2: file /var/log/pods/app_fedcba9876543210/0.log": ["token"],
         ])
         #expect(SecretPlaces([place: ["token"]]).new(since: before, renewed: []).isEmpty == isFine)
     }

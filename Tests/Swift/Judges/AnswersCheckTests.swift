@@ -62,7 +62,9 @@ struct AnswersCheckTests {
         }
         let service = "chrony on \(machine) (123)"
         #expect(found.notes?.contains("Nobody asks the UDP ports of these services: \(service).") == true)
-        #expect(found.change?.effects.contains { $0.kind == .notSeen && $0.detail.contains(service) } == hasOtherRules)
+        #expect(
+            found.change?.effects.contains { $0.kind == .notSeen && $0.detail.contains(service) }
+                == hasOtherRules)
     }
 
     @Test func `a lost guard can be declared, and the lab's own ports get no note`() async throws {

@@ -30,7 +30,7 @@ struct BusinessTests {
     {
         let verdict = try await replay("erp-ok-upgrade")
         #expect(verdict.change?.lines.contains { $0.contains("keep all old values: erp_invoices, ") } == true)
-        
+
     }
 
     @Test func `a pattern is listed with each table that it has excused, the largest first`() async throws {

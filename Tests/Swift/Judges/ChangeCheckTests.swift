@@ -42,7 +42,9 @@ struct ChangeCheckTests {
             record.survey?.plainRuns[1] = base
         }
         #expect(found.result == result)
-        #expect((found.notes?.joined().contains("does not survive a boot even without") == true) == (result == .passed))
+        #expect(
+            (found.notes?.joined().contains("does not survive a boot even without") == true)
+                == (result == .passed))
     }
 
     @Test func `what the base has not saved either is no loss`() async throws {

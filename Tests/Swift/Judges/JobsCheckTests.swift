@@ -57,7 +57,9 @@ struct JobsCheckTests {
     }
 
     @Test func `a new job that could not be tried on old files is unproven`() async throws {
-        let found = try await replay("apply-old-files") { $0.change?.savedAfter?.editJobs({ $0.deletesAfterDays = nil }) }
+        let found = try await replay("apply-old-files") {
+            $0.change?.savedAfter?.editJobs({ $0.deletesAfterDays = nil })
+        }
         #expect(found.result == .unproven && found.reason.contains("could not be tried on old files"))
     }
 
@@ -128,7 +130,9 @@ struct JobsCheckTests {
 }
 
 extension Verdict {
-    fileprivate func lists(_ words: String) -> Bool { change?.effects.contains { $0.detail.contains(words) } == true }
+    fileprivate func lists(_ words: String) -> Bool {
+        change?.effects.contains { $0.detail.contains(words) } == true
+    }
 }
 
 extension SavedData {

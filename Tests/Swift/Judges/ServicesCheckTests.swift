@@ -78,7 +78,8 @@ struct ServicesCheckTests {
     @Test func `a service that is only enabled is named, and must run after the boot`() async throws {
         let starts = try await verdict(nil, Self.worker(.unstarted), booted: Self.worker(.runs))
         #expect(
-            starts.result == .passed && starts.notes?.contains("\(Self.label) is enabled, but was not started.") == true)
+            starts.result == .passed
+                && starts.notes?.contains("\(Self.label) is enabled, but was not started.") == true)
         for state in [ServiceStatus.State.died, .unstarted] {
             let found = try await verdict(nil, Self.worker(.unstarted), booted: Self.worker(state))
             #expect(found.result == .failed && found.reason.hasPrefix("the change does not survive a boot"))
@@ -108,8 +109,12 @@ struct ServicesCheckTests {
         #expect(running.result == .passed)
     }
 
-    @Test func `a new service that only production can start, and one that now ends at once, are unproven`() async throws {
-        for (before, after) in [(nil, Self.worker(.skipped)), (Self.worker(.runs), Self.worker(.ended, started: true))] {
+    @Test func `a new service that only production can start, and one that now ends at once, are unproven`()
+        async throws
+    {
+        for (before, after) in [
+            (nil, Self.worker(.skipped)), (Self.worker(.runs), Self.worker(.ended, started: true)),
+        ] {
             #expect(try await verdict(before, after).result == .unproven)
             #expect(try await verdict(before, after) { $0.rules?.mayDiffer = [Self.label] }.result == .passed)
         }

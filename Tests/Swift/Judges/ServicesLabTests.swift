@@ -28,8 +28,6 @@ struct ServicesLabTests {
         #expect(declared.result == .passed, "\(declared.reason)")
     }
 
-    
-
     @Test func `a new account takes one line, with its groups`() async throws {
         let lines = try await replay("retired").change?.lines ?? []
         #expect(lines.contains { $0.contains("box: account ann") && $0.contains("in group sudo") })

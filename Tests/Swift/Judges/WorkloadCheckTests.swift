@@ -14,12 +14,14 @@ struct WorkloadCheckTests {
         return Ruling.verdict(on: record)
     }
 
-    @Test(arguments: ["liveness", "restart-target", "two-writers", "no-drain", "rolling-update", "lease-read-once"])
+    @Test(arguments: [
+        "liveness", "restart-target", "two-writers", "no-drain", "rolling-update", "lease-read-once",
+    ])
     func `the advised entry is enough, and is listed for the approval`(name: String) async throws {
         let entries = try await replay(name).reason.matches(of: /--may-differ '(.*?)'/).map { String($0.1) }
         let found = try await replay(name) { $0.rules?.mayDiffer += entries }
- #expect(found.result == .passed, "\(found.reason)")
- #expect(found.change?.effects.count { $0.kind == .declared && entries.contains($0.what) } == 1)
+        #expect(found.result == .passed, "\(found.reason)")
+        #expect(found.change?.effects.count { $0.kind == .declared && entries.contains($0.what) } == 1)
     }
 
     @Test func `a lease that the base has not renewed either is not blamed on the change`() async throws {
@@ -34,13 +36,19 @@ struct WorkloadCheckTests {
 
     @Test(arguments: [WorkloadRecord.Rotation.unnoticed, .notTried("no token")])
     func `a rotation that shows nothing is no pass`(rotation: WorkloadRecord.Rotation) async throws {
-        let found = try await replay("lease-read-again") { $0.change?.workloads?.rotations = ["shop/database": rotation] }
+        let found = try await replay("lease-read-again") {
+            $0.change?.workloads?.rotations = ["shop/database": rotation]
+        }
         #expect(found.result == .unproven)
     }
 
-    @Test func `a file that a pod rewrites passes only because new pods do that in the base too`() async throws {
+    @Test func `a file that a pod rewrites passes only because new pods do that in the base too`()
+        async throws
+    {
         let found = try await replay("ok-rewritten-state") { record in
-            for index in record.survey?.readings.indices ?? 0..<0 { record.survey?.readings[index].quietRuns = [] }
+            for index in record.survey?.readings.indices ?? 0..<0 {
+                record.survey?.readings[index].quietRuns = []
+            }
         }
         #expect(found.result != .passed && found.reason.contains("state"))
     }

@@ -237,10 +237,14 @@ import Testing
     @Test(
         arguments: ["", "ssh pi1\n"],
         [
-            ("pg_restor dump", false), ("./restore.sh", false), ("pg_dumpp | cat", false), ("echo $(hostnam)", false),
-            ("grep missing /dev/null", true), ("docker-composee up || true", true), ("command -v podmann", true),
+            ("pg_restor dump", false), ("./restore.sh", false), ("pg_dumpp | cat", false),
+            ("echo $(hostnam)", false),
+            ("grep missing /dev/null", true), ("docker-composee up || true", true),
+            ("command -v podmann", true),
         ])
-    func `a command that does not exist fails its step, also as typed`(login: String, line: (text: String, isFine: Bool))
+    func `a command that does not exist fails its step, also as typed`(
+        login: String, line: (text: String, isFine: Bool)
+    )
         async throws
     {
         let outcome = try await follow(blocks("\(login)\(line.text)\necho on"), Self.asTyped)

@@ -19,8 +19,10 @@ struct BackupGapTests {
     }
 
     private func gaps(in restored: LabSurvey) -> [String] {
-        BackupGap.all(from: survey(["customers": 3, "drafts": 0, "drill_ledger": 9]), to: restored, targets: nil)
-            .map { "\($0.label) \($0.detail)" }
+        BackupGap.all(
+            from: survey(["customers": 3, "drafts": 0, "drill_ledger": 9]), to: restored, targets: nil
+        )
+        .map { "\($0.label) \($0.detail)" }
     }
 
     @Test func `other rows, more tables and no ledger are fine`() {

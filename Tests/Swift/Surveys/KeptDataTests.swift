@@ -227,10 +227,14 @@ struct KeptDataTests {
         tables += ["shop.Customers", "drill_ledger"].map { table($0, ["id": { $0 }], ids: 0..<0) }
         for index in tables.indices { tables[index].within = "database books" }
         let data = DataItems(in: LabSurvey(items: tables), origins: Origins())
-        func found(in name: String) -> EmptyTables { EmptyTables(in: data, after: [], statements: [name: "2.sql"]) }
+        func found(in name: String) -> EmptyTables {
+            EmptyTables(in: data, after: [], statements: [name: "2.sql"])
+        }
         #expect(found(in: "customers").overwritten.map(\.table) == [tables[1]])
         #expect(found(in: "customers").migratedDatabases == ["box: database books"])
-        #expect(found(in: "migrations").overwritten.isEmpty && found(in: "drill_ledger").migratedDatabases.isEmpty)
+        #expect(
+            found(in: "migrations").overwritten.isEmpty && found(in: "drill_ledger").migratedDatabases.isEmpty
+        )
     }
 
     @Test(arguments: [
@@ -239,12 +243,14 @@ struct KeptDataTests {
         ("shell: psql -c \"UPDATE customers SET phone = NULL\"", true),
         ("alter table customers alter column total type integer;", true),
         ("alter table customers add email text; create index on customers (email);", false),
-        ("insert into customers values (1) on conflict do nothing;", false), ("-- delete from customers;", false),
+        ("insert into customers values (1) on conflict do nothing;", false),
+        ("-- delete from customers;", false),
         ("We update customers each week.", false), ("run('delete from customers where id = %s', key)", false),
         ("update customers set name = ? where id = ?", false), ("delete from customers where old;", false),
     ])
     func `a new statement that deletes or overwrites is found`(text: String, isFound: Bool) {
-        let found = EmptyTables.overwrittenTables(in: ["2.sql": text], besides: ["delete from customers where old;"])
+        let found = EmptyTables.overwrittenTables(
+            in: ["2.sql": text], besides: ["delete from customers where old;"])
         #expect(found == (isFound ? ["customers": "2.sql"] : [:]))
     }
 

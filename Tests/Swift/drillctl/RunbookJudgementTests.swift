@@ -1,7 +1,8 @@
-@testable import DrillEngine
-import Judges
 import Evidence
+import Judges
 import Testing
+
+@testable import DrillEngine
 
 /// `run` and `validate` judge a section alike, before any lab is built.
 @Suite struct RunbookJudgementTests {
@@ -37,7 +38,8 @@ import Testing
         let plan = try await project.plan()
         let doubts = plan.completing(CaseRecord(Verdict(drill: "Down", case: "down"))).doubts
         #expect(doubts.map(\.result) == [.unproven])
-        #expect(doubts.first?.reason.contains("only in part; CLUSTER_RECOVERY.md: not played: line 7") == true)
+        #expect(
+            doubts.first?.reason.contains("only in part; CLUSTER_RECOVERY.md: not played: line 7") == true)
         #expect(try await RunbookProject("```sh\ndate\n```\n\nThen:\n\n```sh\nid\n```").plan().doubts.isEmpty)
     }
 

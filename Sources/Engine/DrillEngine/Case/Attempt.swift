@@ -35,7 +35,7 @@ struct Attempt: Sendable {
         let wantsLogs = !record.withholdsOutput || lab.backupOutput.isWanted
         if hasRunWithoutPassing, wantsLogs { logs = await lab.system.lastLogs() }
         // A failure may be due to data that changes by itself. Finding that out may need another sandbox.
- if verdict.result != .passed { await judgeAgainWithoutHarmlessDifferences() }
+        if verdict.result != .passed { await judgeAgainWithoutHarmlessDifferences() }
     }
 
     private var hasRunWithoutPassing: Bool { verdict.result != .passed && lab.draft.refusal == nil }
@@ -45,7 +45,7 @@ struct Attempt: Sendable {
         do {
             if record.mayBeExcusedByRestart(verdict) { try await TryPlainRestart().run(in: lab, &record) }
             try await TryRemakingFiles().run(in: lab, &record)
- try await TryReplacingPods().run(in: lab, &record)
+            try await TryReplacingPods().run(in: lab, &record)
             try await AskQuietRuns().run(in: lab, &record)
             if Ruling.verdict(on: record).result == .unproven {
                 try await AskBaseAgain().run(in: lab, &record)

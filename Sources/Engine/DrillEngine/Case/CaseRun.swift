@@ -55,7 +55,8 @@ public actor CaseRun {
     /// data changes by itself.
     public func checkLedger() async throws {
         try await run(
-            ReadBack(), StayHealthy(), CountRestoredData(), SearchSecrets(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
+            ReadBack(), StayHealthy(), CountRestoredData(), SearchSecrets(), Survey(settling: plan.settling),
+            BackUpAgain(backup: scenario?.backup),
             Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain(),
             VisitAfterRecovery())
     }

@@ -48,7 +48,7 @@ package struct DrillPlan: Sendable {
     /// Remarks from checking the runbook's text before the drill; they are copied to the verdict.
     package var notes: [String] = []
     /// What keeps the case from passing, even if all else is well.
- var doubts: [Objection] = []
+    var doubts: [Objection] = []
     /// The folder in which the case's record is saved as JSON, for this project's own tests; nil if it is not saved.
     var recordings: String?
 
@@ -82,7 +82,7 @@ package struct DrillPlan: Sendable {
         verdict.mapRowSHA256 = row.sha256
         verdict.mutation = mutation
         verdict.badNight = variant.map(Verdict.BadNight.init)
-        
+
         if !notes.isEmpty { verdict.notes = notes }
         verdict.drillSHA256 = drillSHA256
         verdict.budgetSeconds = row.recoveryBudget.seconds
@@ -94,7 +94,7 @@ package struct DrillPlan: Sendable {
         record.section.lines = section.steps.map(\.position)
         record.section.isByHand = isByHand
         record.ledger.budget = row.lossBudget
- if !isByHand { record.doubts += doubts }
+        if !isByHand { record.doubts += doubts }
         return record
     }
 }
@@ -114,7 +114,7 @@ extension Profile {
         plan.drillSHA256 = try digest(drill: drill.name, case: name)
         plan.stepDeadline *= provider.slowdown
         plan.settling = manifest.settle * provider.slowdown
-        
+
         return plan
     }
 }

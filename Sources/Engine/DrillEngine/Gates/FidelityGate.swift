@@ -44,7 +44,7 @@ extension DrillFixture {
             var draft = draft
             // A gate whose purpose is to report drift must run in spite of it.
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
-            
+
             return try await CheckRun.run(
                 label, on: environment.profile.system(in: sandbox), draft: draft, gate.check)
         }

@@ -42,7 +42,8 @@ extension RunningLab {
 
     /// Asks once, and describes a page that has worked in the healthy lab and does not now; nil if there is none.
     package func lostPage(of expected: Specification) async throws -> String? {
-        let comparison = AnswerComparison(of: try await answers(to: expected.questions, since: nil), with: expected.answers)
+        let comparison = AnswerComparison(
+            of: try await answers(to: expected.questions, since: nil), with: expected.answers)
         return comparison.differences.first { $0.weight == .lost && $0.answer.kind == .page }?.sentence
     }
 }

@@ -76,7 +76,7 @@ enum Exemption: Hashable {
         let isConclusiveWithoutSetting = isAnswered(by: without)
         guard isConclusiveWithoutSetting else { return nil }
         return without.result == .passed ? nil : without.reason
- }
+    }
 }
 
 extension Exemption: Alteration {

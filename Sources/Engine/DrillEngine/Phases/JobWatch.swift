@@ -60,7 +60,7 @@ extension CaseContext {
             in: system.sandbox, surveyedAs: last, changed: changedFiles,
             except: Set(record.change?.unaffectedJobs.map(\.id) ?? []),
             known: Set(record.change?.savedBefore?.jobs.map(\.id) ?? []),
- afterEach: { job in await watch.check(after: job) }, say: say)
+            afterEach: { job in await watch.check(after: job) }, say: say)
         let damage = await watch.damage
         record.survey?.jobDamage = damage
         return saved

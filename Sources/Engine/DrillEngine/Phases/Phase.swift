@@ -27,7 +27,7 @@ extension CaseContext {
         for phase in phases where phase.explainsFailure || !Ruling.hasFailedEarly(record) {
             // A probe's error may quote the lab's data.
             let mayQuote = !record.withholdsOutput
- @Sendable func tell(_ obstacle: String) { if mayQuote { say("waiting for \(obstacle)") } }
+            @Sendable func tell(_ obstacle: String) { if mayQuote { say("waiting for \(obstacle)") } }
             do { try await BringUp.tellingObstacles(tell) { try await phase.run(in: self, &record) } } catch {
                 record.ending = Objection(error, cause: phase.cause)
                 throw error

@@ -1,7 +1,7 @@
-import Machines
 import DrillLab
 import Evidence
 import Judges
+import Machines
 import Surveys
 
 /// Searches the lab for the secrets of its secret store: once before the fault, and once after the recovery.
@@ -14,7 +14,10 @@ struct SearchSecrets: Phase {
         try await record.doubtOnError(cause, "the lab could not be searched for its secrets") { record in
             let secrets = try lab.draft.secrets(lab.system.sandbox.safe)
             let found = try await lab.system.places(of: secrets)
-            guard isAfterFault else { return record.secrets = SecretsRecord(before: found) }
+            guard isAfterFault else {
+                record.secrets = SecretsRecord(before: found)
+                return
+            }
             record.secrets?.after = found
             record.secrets?.renewed = Set(secrets.keys).subtracting(lab.secrets.keys)
         }

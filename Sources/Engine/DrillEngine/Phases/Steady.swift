@@ -29,7 +29,9 @@ struct FirstSurvey: Phase {
         survey.seconds = lab.now - began
         addPathsAndRequestsOfSection(to: &survey)
         record.survey = survey
-        if !record.surveysData { record.dataBeforeRealBackup = try await firstSurvey(of: system, in: lab, withData: true) }
+        if !record.surveysData {
+            record.dataBeforeRealBackup = try await firstSurvey(of: system, in: lab, withData: true)
+        }
     }
 
     private func firstSurvey(of system: any RunningLab, in lab: CaseContext, withData: Bool) async throws

@@ -21,7 +21,7 @@ package struct Survey: Phase {
         let labAgeBeforeSurvey = lab.draft.age
         // Services may still be starting. A recovery may also bring a claim back, but a change does not.
         var announced: [String] = []
- let (after, comparison) = try await system.survey(
+        let (after, comparison) = try await system.survey(
             untilLike: survey.before, withData: record.surveysData,
             within: min(settling, .seconds(120) * lab.slowdown), endsAtFinalLoss: record.change != nil
         ) { [survey, record] found in

@@ -75,7 +75,8 @@ struct TryReplacingPods: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard let base = lab.quietRuns?.maker, let change = record.change, let rules = record.rules,
-            let survey = record.survey, survey.hasRewrittenFileOfPod(by: rules), !Ruling.hasFailedEarly(record)
+            let survey = record.survey, survey.hasRewrittenFileOfPod(by: rules),
+            !Ruling.hasFailedEarly(record)
         else { return }
         let restart = PlainRestart(
             from: survey.before, to: survey.readings[0].after, usersOfImages: change.usersOfImages ?? [],
@@ -83,7 +84,9 @@ struct TryReplacingPods: Phase {
         guard restart.commands.contains(where: { $0.machine == nil }) else { return }
         lab.say("replacing the same pods in the base, to see which files that rewrites")
         do {
-            let churn = try await ScratchSandbox.with(base.restore(in: lab.placeOfNextSandbox), of: base.profile) {
+            let churn = try await ScratchSandbox.with(
+                base.restore(in: lab.placeOfNextSandbox), of: base.profile
+            ) {
                 let before = try await $0.survey()
                 try await $0.system.perform(restart)
                 _ = try await $0.system.becomesHealthy(within: .seconds(600))
@@ -92,7 +95,7 @@ struct TryReplacingPods: Phase {
             var run = QuietRun(.newPods, churn: churn)
             run.id = "of this case"
             record.survey?.readings[0].quietRuns.append(run)
-        } catch where !Task.isCancelled && !OpenSandboxes.areClosing {
+        } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
             record.note(quoting: "New pods could not be tried in the base: \(error).")
         }
     }

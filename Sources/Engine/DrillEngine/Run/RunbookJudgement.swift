@@ -1,7 +1,7 @@
-import Evidence
 package import Boundary
 package import DrillLab
 import DrillManifest
+import Evidence
 package import Judges
 package import Machines
 package import Operator
@@ -96,7 +96,8 @@ extension DrillEnvironment {
     /// - Returns: The notes and the doubts to add to the verdicts of these cases.
     /// - Throws: `RunbookError` with the file and line of each problem that prevents a case from starting.
     @discardableResult
-    package func judge(_ cases: [DrillCase]) async throws -> (notes: [String], doubts: [Objection]) { guard !cases.isEmpty else { return ([], []) }
+    package func judge(_ cases: [DrillCase]) async throws -> (notes: [String], doubts: [Objection]) {
+        guard !cases.isEmpty else { return ([], []) }
         let runbook = try profile.runbook()
         let checkedProfile = try profile.knowledge(cache: cache)
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name)
@@ -112,8 +113,12 @@ extension DrillEnvironment {
         guard judgement.sections.contains(where: { !$0.drills.isEmpty && $0.isPartial }) else {
             return (notes + ["\(skipped); `drillctl runbook check` says why"], [])
         }
-        let next = "`drillctl runbook check --suggest` prints the settings with which these lines are run, or left out on purpose."
-        return (notes, [.unproven(.section, Explanation(["the section was drilled only in part", skipped]), next: next)])
+        let next =
+            "`drillctl runbook check --suggest` prints the settings with which these lines are run, or left out on purpose."
+        return (
+            notes,
+            [.unproven(.section, Explanation(["the section was drilled only in part", skipped]), next: next)]
+        )
     }
 
     private static func ignoresLossReport(

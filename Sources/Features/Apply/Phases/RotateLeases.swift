@@ -1,10 +1,10 @@
-import Provisioning
 import Basics
 import DrillEngine
 import DrillLab
 import Evidence
 import Judges
 import Machines
+import Provisioning
 
 /// Ends each new lease that an app reads as a file, and sees whether the app goes on with the next one.
 ///
@@ -12,8 +12,8 @@ import Machines
 struct RotateLeases: Phase {
     let cause = Verdict.Cause.answers
     let change: ProfileChange
- /// The questions for the lab, with the base's answers.
- let base: Specification?
+    /// The questions for the lab, with the base's answers.
+    let base: Specification?
 
     /// Finds the operator's object for the Secret `$2` in the namespace `$1`.
     private static let finding = #"""
@@ -32,7 +32,8 @@ struct RotateLeases: Phase {
         """#
 
     /// A new annotation makes the kubelet update a pod's files now, and not within a minute.
-    private static let updatingFiles = #"kubectl -n "$1" annotate --overwrite pods --all "drill/rotated=$RANDOM""#
+    private static let updatingFiles =
+        #"kubectl -n "$1" annotate --overwrite pods --all "drill/rotated=$RANDOM""#
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         var rotations: [String: WorkloadRecord.Rotation] = [:]
@@ -40,7 +41,7 @@ struct RotateLeases: Phase {
             lab.say("ending the lease of the Secret \(secret), to see whether its app takes the next one")
             do {
                 rotations[secret] = try await rotate(secret, in: lab)
-            } catch where !Task.isCancelled {
+            } catch  where !Task.isCancelled {
                 rotations[secret] = .notTried("\(error)")
             }
         }
@@ -57,18 +58,23 @@ struct RotateLeases: Phase {
         let probes = lab.system.probes
         @Sendable func failure() async -> String? {
             for probe in probes {
-                do { try await probe.check() } catch { return "\(probe.name): \(error)" } }
- guard let base else { return nil }
- return try? await lab.system.lostPage(of: base)
+                do { try await probe.check() } catch { return "\(probe.name): \(error)" }
+            }
+            guard let base else { return nil }
+            return try? await lab.system.lostPage(of: base)
         }
         try await run(Self.finding, Self.revoking)
-        let noticed = try? await eventually("a probe or a page fails", within: .seconds(10) * lab.slowdown, every: .seconds(1)) {
+        let noticed = try? await eventually(
+            "a probe or a page fails", within: .seconds(10) * lab.slowdown, every: .seconds(1)
+        ) {
             await failure()
         }
         try await run(Self.finding, Self.renewing)
         guard noticed != nil else { return .unnoticed }
         do {
-            return try await eventually("the app works again", within: .seconds(45) * lab.slowdown, every: .seconds(2)) {
+            return try await eventually(
+                "the app works again", within: .seconds(45) * lab.slowdown, every: .seconds(2)
+            ) {
                 try await run(Self.updatingFiles)
                 return await failure() == nil ? .recovered : nil
             }

@@ -2,19 +2,22 @@ package import DrillEngine
 import DrillLab
 import DrillManifest
 package import Evidence
-import Runbooks
 import Foundation
 import JobWatching
 import Ledger
 import Machines
+import Runbooks
 import Surveys
 
 extension DataTable {
     /// Builds the table by running the lab's backup jobs in a scratch sandbox.
     ///
     /// If no sandbox can be read, the table says so, and is unproven.
-    package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable { let profile = environment.profile
-        do { return try await ScratchSandbox.with(environment.prepare()) { scratch in
+    package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable
+    {
+        let profile = environment.profile
+        do {
+            return try await ScratchSandbox.with(environment.prepare()) { scratch in
                 // Write some records first: if a store is empty, nothing shows that a job backs it up.
                 let clients = try LedgerClients(
                     in: scratch.system.sandbox,
@@ -28,7 +31,8 @@ extension DataTable {
                     ? StoreSearch(survey: scratch.survey(), machines: lab.machines).candidates
                     : TriedCluster(lab).contents.data
                 return try await BackupJobs(in: scratch, of: profile, stores: stores.filter(\.isInServer))
-                    .coverage.table(in: environment, verdicts: verdicts) }
+                    .coverage.table(in: environment, verdicts: verdicts)
+            }
         } catch  where !Task.isCancelled {
             return DataTable(
                 profile: profile.name, rows: nil,
@@ -36,7 +40,8 @@ extension DataTable {
                     "The lab's data is not known, since no scratch sandbox could be read. Try `drillctl up`."
                 ])
         }
-        } }
+    }
+}
 
 extension DataCoverage {
     func table(in environment: DrillEnvironment, verdicts: [Verdict]) -> DataTable {

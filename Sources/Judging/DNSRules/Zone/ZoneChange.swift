@@ -114,7 +114,8 @@ struct ZoneChange {
                 if record.type == "MX", attributes.isUnknown(.priority) { keys.append(.priority) }
             }
             guard !keys.isEmpty else { return nil }
-            return DNSFinding( kind: .unknown, subject: "record \(change.address.text)",
+            return DNSFinding(
+                kind: .unknown, subject: "record \(change.address.text)",
                 reason: "this is unknown until apply, and was not checked: \(keys.map(\.rawValue).inWords)")
         }
     }

@@ -24,7 +24,8 @@ struct AftermathCheck: Check {
         guard let search = record.secrets, let found = search.after else { return [] }
         return found.new(since: search.before, renewed: search.renewed).map { place, names in
             let secrets = names.count == 1 ? "secret" : "secrets"
-            return harm("Keep the secret out of this place.", place, "now has the \(secrets) \(names.inWords)")
+            return harm(
+                "Keep the secret out of this place.", place, "now has the \(secrets) \(names.inWords)")
         }
     }
 
@@ -35,17 +36,21 @@ struct AftermathCheck: Check {
             let text = "may now \(access.deeds.inWords)"
             if record.isDrill { return harm("Have the section take this access back.", access.holder, text) }
             return access.isOfStranger
-                ? harm("Correct the change.", access.holder, text) : PlainFinding(.effect(.added), .leftBehind, access.holder, text)
+                ? harm("Correct the change.", access.holder, text)
+                : PlainFinding(.effect(.added), .leftBehind, access.holder, text)
         }
     }
 
     private var settings: [PlainFinding] {
-        (additions?.settings ?? []).map { harm("Have the section take this setting back.", $0.entry, $0.detail) }
+        (additions?.settings ?? []).map {
+            harm("Have the section take this setting back.", $0.entry, $0.detail)
+        }
     }
 
     private var additions: Additions? {
         guard record.isDrill, record.surveysData else { return nil }
-        return Additions(from: survey.before, to: after, history: survey.history, churn: survey.churn(for: after, at: 0))
+        return Additions(
+            from: survey.before, to: after, history: survey.history, churn: survey.churn(for: after, at: 0))
     }
 
     /// No quiet run and no reboot takes it away.

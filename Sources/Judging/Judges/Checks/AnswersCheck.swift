@@ -29,14 +29,17 @@ struct AnswersCheck: Check {
 
     var findings: [any CaseFinding] {
         let unasked = judged.record.holds ? comparisons.flatMap(\.unasked).distinct : []
-        return Self.joiningEffects(differences.map(finding)) + unasked.map(UnaskedQuestions.init) + changedFirewalls
+        return Self.joiningEffects(differences.map(finding)) + unasked.map(UnaskedQuestions.init)
+            + changedFirewalls
     }
 
     /// Many harmless answers that differ in the same way get one line.
     private static func joiningEffects(_ answers: [DifferentAnswer]) -> [DifferentAnswer] {
         let alike = Dictionary(grouping: answers.filter(\.isHarmless), by: \.detail)
         return answers.compactMap { answer in
-            guard answer.isHarmless, let all = alike[answer.detail], all.count > maxListedAnswers else { return answer }
+            guard answer.isHarmless, let all = alike[answer.detail], all.count > maxListedAnswers else {
+                return answer
+            }
             var first = answer
             first.othersAlike = all.count - 1
             return answer.subject == all[0].subject ? first : nil
@@ -117,8 +120,10 @@ struct AnswersCheck: Check {
                 return nil
             }
             return PlainFinding(
-                .doubt(check: "Add a probe for them, or check yourself that their clients still get through"), .answers,
-                "\(machine): UDP ports", "of \(services.inWords) are behind a changed firewall, and nobody asks them")
+                .doubt(check: "Add a probe for them, or check yourself that their clients still get through"),
+                .answers,
+                "\(machine): UDP ports",
+                "of \(services.inWords) are behind a changed firewall, and nobody asks them")
         }
     }
 
@@ -186,11 +191,11 @@ private struct DifferentAnswer: CaseFinding {
     /// So if a request has failed only in earlier rounds, the reboot has fixed it.
     let isFixedByRestart: Bool
     let wait: Objection.Wait?
- /// How many further answers it stands for.
- var othersAlike = 0
+    /// How many further answers it stands for.
+    var othersAlike = 0
 
- let aspect = Verdict.Cause.answers
- var subject: String { difference.answer.label }
+    let aspect = Verdict.Cause.answers
+    var subject: String { difference.answer.label }
     var isHarmless: Bool { !difference.isFailure }
     var isCertain: Bool { difference.weight != .unsure }
     func entries(among declared: Declarations) -> [String] { difference.entries(among: declared) }
@@ -200,7 +205,9 @@ private struct DifferentAnswer: CaseFinding {
     var detail: String? { difference.detail + (othersAlike > 0 ? ", as do \(othersAlike) more" : "") }
     var note: String? { detail.map { "\(subject) \($0)." } }
 
-    var listedAs: Verdict.ChangeReport.Effect.Kind? { !isCertain ? .notSeen : difference.isFailure ? .lost : .changed }
+    var listedAs: Verdict.ChangeReport.Effect.Kind? {
+        !isCertain ? .notSeen : difference.isFailure ? .lost : .changed
+    }
 
     static func wording(of failures: [Self], in judged: JudgedCase) -> Wording {
         let record = judged.record
@@ -220,7 +227,9 @@ private struct DifferentAnswer: CaseFinding {
             wording.suggestion = Suggestion(
                 condition: "Check yourself that production can do with this, and then",
                 entries: entries(allowing: failures.map(\.subject), in: record))
-        } else { wording.suggestion = Suggestion( remedy: judged.isChange ? "Correct the change." : "Add what is missing to the section.",
+        } else {
+            wording.suggestion = Suggestion(
+                remedy: judged.isChange ? "Correct the change." : "Add what is missing to the section.",
                 condition: "Only if you mean this,",
                 entries: entries(allowing: failures.map(\.subject), in: record))
         }

@@ -23,7 +23,7 @@ struct DataCheck: Check {
     /// Damage from the reboot is left out, because `BootCheck` reports it.
     var findings: [any CaseFinding] {
         first.findings + judged.laterFindings.filter { !$0.isAfterBoot }
- + (judged.summary?.requiredColumns ?? []) + (judged.summary?.sideEffects ?? [])
+            + (judged.summary?.requiredColumns ?? []) + (judged.summary?.sideEffects ?? [])
     }
 
     func report(in verdict: inout Verdict) {

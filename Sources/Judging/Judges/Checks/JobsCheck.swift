@@ -25,7 +25,8 @@ struct JobsCheck: Check {
             gap.isOfDrill = !judged.isChange
             return gap
         }
-        return losses + gaps + jobs.cleanUps + jobs.findingsOfTimes + (judged.isChange ? jobs.changesOfJobs : [])
+        return losses + gaps + jobs.cleanUps + jobs.findingsOfTimes
+            + (judged.isChange ? jobs.changesOfJobs : [])
     }
 
     private var losses: [LossByJob] {

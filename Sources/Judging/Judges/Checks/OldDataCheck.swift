@@ -51,7 +51,8 @@ private struct NoOldData: CaseFinding {
             let empty = findings.map(\.subject).inWords
             return Wording(
                 explanation: Explanation(
-                    ["no old data was restored, since this was empty before the case: \(empty)"], next: "\(next)."))
+                    ["no old data was restored, since this was empty before the case: \(empty)"],
+                    next: "\(next)."))
         }
         var wording = Wording(of: findings)
         let drill = judged.summary?.realBackupDrills(in: judged.record)?.first

@@ -13,9 +13,9 @@ struct RequiredColumn: CaseFinding {
     var words: Explanation {
         "`\(subject)` is now required and has no default, but the app is unchanged, so it can add no row"
     }
-    
+
     var detail: String? { "is now required" }
- var listedAs: Verdict.ChangeReport.Effect.Kind? { isHarmless ? .changed : nil }
+    var listedAs: Verdict.ChangeReport.Effect.Kind? { isHarmless ? .changed : nil }
 
     static func wording(of columns: [Self], in judged: JudgedCase) -> Wording {
         var wording = Wording(of: columns)

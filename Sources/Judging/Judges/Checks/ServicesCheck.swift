@@ -131,8 +131,10 @@ private struct DownService: CaseFinding {
         wording.withoutOutput = "a service does not run"
         let retire = services[0].now.isContainer ? "remove the container" : "stop and disable the service"
         if judged.isChange {
-            wording.suggestion = Suggestion( remedy: "Correct the change, or let it \(retire).",
- condition: services[0].kind == .ended ? "If it ends on purpose," : "If only the lab cannot run it,",
+            wording.suggestion = Suggestion(
+                remedy: "Correct the change, or let it \(retire).",
+                condition: services[0].kind == .ended
+                    ? "If it ends on purpose," : "If only the lab cannot run it,",
                 entries: services.map(\.subject))
         } else {
             wording.explanation.next = "Correct the section, or let it \(retire)."

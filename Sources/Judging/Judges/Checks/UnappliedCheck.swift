@@ -16,7 +16,7 @@ struct UnappliedCheck: Check {
         guard let change = record.change else { return nil }
         self.change = change
         isPlain = record.draft.badNight == nil
- let ofLab = isPlain ? change.ignored : nil
+        let ofLab = isPlain ? change.ignored : nil
         ignored = ofLab?.changes(in: record.survey) ?? []
         harmlesslyIgnored = ofLab?.harmlessChanges(in: record.survey) ?? []
     }
@@ -28,7 +28,7 @@ struct UnappliedCheck: Check {
             Unapplied(kind: .plays, files: missedPlays), Unapplied(kind: .image, files: unbuilt),
             Unapplied(kind: .everything, files: change.appliesNothing ? change.notApplied : []),
             Unapplied(kind: .ignored, files: ignored),
- Unapplied(kind: .some, files: mentioned.filter { isPlain && $0.reason != nil }),
+            Unapplied(kind: .some, files: mentioned.filter { isPlain && $0.reason != nil }),
         ]
         return all.filter { !$0.files.isEmpty }
     }
@@ -39,8 +39,6 @@ struct UnappliedCheck: Check {
         // Production does not read `profile.yml`, but the lab does. So it would be wrong to say that it had no effect.
         return change.notApplied.filter { $0.reason != nil || $0.path.fileName != "profile.yml" }
     }
-
-    
 
     func report(in verdict: inout Verdict) {
         for files in mentioned.filter({ $0.reason == nil }).byReason {
@@ -64,8 +62,8 @@ private struct Unapplied: CaseFinding {
         /// The source of an image is edited, while the lab goes on with the same archive.
         case image
         case everything
- case some
- case ignored
+        case some
+        case ignored
     }
 
     let kind: Kind
@@ -99,7 +97,8 @@ private struct Unapplied: CaseFinding {
             Explanation(
                 ["a part of the change did not take effect in the lab"] + files.byReason.map(\.words),
                 next: "Check this part yourself. `drillctl gate` then asks for your approval.")
-        case .ignored: Explanation(
+        case .ignored:
+            Explanation(
                 ["the lab cannot show what this change does in production"]
                     + files.map { "\($0.path): \($0.reason ?? "")" },
                 next: "Check this part yourself. `drillctl gate` then asks for your approval.")

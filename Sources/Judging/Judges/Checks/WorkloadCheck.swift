@@ -31,20 +31,27 @@ struct WorkloadCheck: Check {
 
     private var leases: [any CaseFinding] {
         after.flatMap { workload in
-            workload.leasesWithoutRestart.filter { !workloads.isOld($0, of: workload) }.map { finding(of: $0, in: workload) }
+            workload.leasesWithoutRestart.filter { !workloads.isOld($0, of: workload) }.map {
+                finding(of: $0, in: workload)
+            }
         }
     }
 
     private func finding(of lease: Workload.Lease, in workload: Workload) -> any CaseFinding {
         if lease.isReadOnce { return WorkloadFinding(kind: .lease(lease, of: workload.name)) }
         func found(_ kind: PlainFinding.Kind, _ text: String) -> PlainFinding {
-            PlainFinding(kind, .answers, "kubernetes: lease of \(workload.name)", "in the Secret \(lease.secret) \(text)")
+            PlainFinding(
+                kind, .answers, "kubernetes: lease of \(workload.name)",
+                "in the Secret \(lease.secret) \(text)")
         }
         if lease.hasReloader == true {
             let others = workloads.before.flatMap(\.leasesWithoutRestart)
-            let isKnown = others.contains { $0.hasReloader == true } || after.contains { $0.name.contains("reloader") }
+            let isKnown =
+                others.contains { $0.hasReloader == true } || after.contains { $0.name.contains("reloader") }
             let check = "Check that production has such a controller"
-            return found(isKnown ? .effect(.changed) : .doubt(check: check), "is renewed only if a reloader restarts the pods")
+            return found(
+                isKnown ? .effect(.changed) : .doubt(check: check),
+                "is renewed only if a reloader restarts the pods")
         }
         let doubt = PlainFinding.Kind.doubt(check: "Check yourself that the app reads the file again")
         return switch workloads.rotations?[workload.secret(of: lease)] ?? .notTried("the case has ended") {
@@ -63,9 +70,13 @@ struct WorkloadCheck: Check {
         after.compactMap { workload in
             let old = workloads.before.first { $0.name == workload.name }
             let isOld = Set(workload.contestedClaims).isSubset(of: old?.contestedClaims ?? [])
-            guard !workload.contestedClaims.isEmpty, !isOld || old?.template != workload.template else { return nil }
+            guard !workload.contestedClaims.isEmpty, !isOld || old?.template != workload.template else {
+                return nil
+            }
             return PlainFinding(
-                isOld ? .ofBase : .doubt(check: "Use the strategy `Recreate`, or check that its pods stay on one node"),
+                isOld
+                    ? .ofBase
+                    : .doubt(check: "Use the strategy `Recreate`, or check that its pods stay on one node"),
                 .answers, "kubernetes: rolling update of \(workload.name)",
                 "may never end, since only one node can have the claim \(workload.contestedClaims.inWords)"
                     + (isOld ? ", as before the change" : ""))
@@ -86,7 +97,7 @@ private struct WorkloadFinding: CaseFinding {
         /// The pods read this lease only at their start, and nothing restarts them.
         case lease(Workload.Lease, of: String)
         case hazard(Hazards.Hazard)
-        
+
     }
 
     let kind: Kind
@@ -98,14 +109,12 @@ private struct WorkloadFinding: CaseFinding {
     var isFinal: Bool { isCertain }
     var isCertain: Bool { if case .probe(let trial) = kind { trial.wasTried } else { true } }
 
-    
-
     var subject: String {
         switch kind {
         case .probe(let trial): "kubernetes: \(trial.name)"
         case .lease(_, let workload): "kubernetes: lease of \(workload)"
         case .hazard(let hazard): "kubernetes: \(hazard.label)"
-        
+
         }
     }
 
@@ -118,7 +127,7 @@ private struct WorkloadFinding: CaseFinding {
         case .lease(let lease, _):
             "will end: its pods read the Secret \(lease.secret) only at their start, and no `rolloutRestartTargets` restarts them"
         case .hazard(let hazard): hazard.detail
-        
+
         }
     }
 
@@ -126,12 +135,10 @@ private struct WorkloadFinding: CaseFinding {
         switch kind {
         case .probe(let trial) where !trial.wasTried:
             "the \(trial.name) could not be tried: \(trial.error ?? "")"
-        
+
         default: "\(subject) \(detail ?? "")"
         }
     }
-
-    
 
     static func wording(of findings: [Self], in judged: JudgedCase) -> Wording {
         var wording = Wording(of: findings)

@@ -8,7 +8,7 @@ struct Hazards: Sendable {
         /// The entry of `--may-differ`, without its place.
         let label: String
         let detail: String
-        
+
         var isInBase = false
     }
 

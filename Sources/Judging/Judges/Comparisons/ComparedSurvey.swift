@@ -53,8 +53,6 @@ struct ComparedSurvey {
         return doubts.compactMap(\.self)
     }
 
-    
-
     private var errorOfQuietRun: String? {
         guard let lastRun = reading.quietRuns.last else { return nil }
         // A lab that skips the restart may not survive a reboot, so a quiet run with a reboot may always end with an
@@ -95,14 +93,12 @@ struct ComparedSurvey {
             declared: comparison.declared.map(\.words), changesByItself: comparison.churning,
             onlyCounted: comparison.onlyCounted, notRead: unread, seconds: survey.seconds)
         report.quietRuns = quietRuns.map { "\($0.id): \($0.plan.words)" }.distinct
-        
+
         report.declaredItems = comparison.declared.labels
         report.scheduledJobs = scheduledJobs
         report.hasLostData = comparison.hasLostData ? true : nil
         return report
     }
-
-    
 
     /// For the label of each crontab, CronJob and timer, the number of jobs that it holds.
     private var scheduledJobs: [String: Int] {
@@ -119,7 +115,9 @@ struct ComparedSurvey {
         verdict.survey = summaryWithDamage(destruction)
         var words = SurveyWords(caseName: verdict.case, comparison: comparison)
         words.neverDestroyed = destruction?.neverDestroyed ?? [:]
-        for note in words.notes(unread: unread) + (isFirstReading ? words.notesOnRecovery : []) { verdict.noteOnce(note) }
+        for note in words.notes(unread: unread) + (isFirstReading ? words.notesOnRecovery : []) {
+            verdict.noteOnce(note)
+        }
         for warning in words.warningsOnOutdatedEntries { verdict.warn(warning) }
         for sentence in comparison.advice { verdict.advise(sentence) }
     }

@@ -1,5 +1,5 @@
-import Evidence
 import Basics
+import Evidence
 import Surveys
 
 /// The jobs that are new or gone, the data that is new, and what jobs do to old files.
@@ -18,7 +18,8 @@ extension JobComparison {
         let label = job.label(as: "job")
         guard let tried = job.deletesAfterDays else {
             let savesIt = after.parts.contains { $0.label == part && $0.jobs.contains(job.id) }
-            let isAsBefore = job.runsChangedProgram == false && predecessor(of: job)?.visitedParts?.contains(part) == true
+            let isAsBefore =
+                job.runsChangedProgram == false && predecessor(of: job)?.visitedParts?.contains(part) == true
             guard !savesIt, !isAsBefore else { return nil }
             return PlainFinding(
                 .doubt(check: "Check yourself that it deletes none"), .backup, label,
@@ -58,7 +59,8 @@ extension JobComparison {
                     && (job.visitedParts?.contains(part.label) == true || (job.leavesCopy && !part.isWatched))
             }
             guard !suspects.isEmpty else {
-                return PlainFinding(.effect(.removed), .backup, job.label(as: "job"), "is no longer scheduled")
+                return PlainFinding(
+                    .effect(.removed), .backup, job.label(as: "job"), "is no longer scheduled")
             }
             return PlainFinding(
                 .doubt(check: "Check yourself that it was no backup"), .backup, job.label(as: "job"),
@@ -73,6 +75,9 @@ extension JobComparison {
         return after.parts.filter { part in
             !knownLabels.contains(part.label) && part.saved.isEmpty
                 && !part.unsaved.intersection(data.ids).isSubset(of: movedIDs)
-        }.map { PlainFinding(.effect(.added), .backup, $0.label, "is new data without a backup, which fails a game day") }
+        }.map {
+            PlainFinding(
+                .effect(.added), .backup, $0.label, "is new data without a backup, which fails a game day")
+        }
     }
 }

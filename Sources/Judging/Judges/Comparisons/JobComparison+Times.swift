@@ -31,12 +31,14 @@ extension JobComparison {
         let reported = (rareBackups + unreadSchedules).map(\.subject)
         let rarer = before.jobs.compactMap { job -> PlainFinding? in
             guard let pause = pauseBetweenRuns(of: job), pause.now > pause.was else { return nil }
-            return PlainFinding(.effect(.changed), .backup, job.label(as: "schedule of job"), "is rarer: \(pause.words)")
+            return PlainFinding(
+                .effect(.changed), .backup, job.label(as: "schedule of job"), "is rarer: \(pause.words)")
         }
         let unread = after.jobs.compactMap { job -> PlainFinding? in
             guard let why = job.unreadSchedule else { return nil }
             return PlainFinding(
-                predecessor(of: job)?.unreadSchedule == why ? .ofBase : .doubt(check: "Check its times yourself"), .backup,
+                predecessor(of: job)?.unreadSchedule == why
+                    ? .ofBase : .doubt(check: "Check its times yourself"), .backup,
                 job.label(as: "schedule of job"), "is not known: \(why)")
         }
         return (rarer + unread).filter { !reported.contains($0.subject) }
@@ -96,5 +98,3 @@ private struct Pause {
 
     var words: String { "up to \(now.asPause) pass between two runs, instead of \(was.asPause)" }
 }
-
-

@@ -22,7 +22,9 @@ struct JobComparison {
 
     /// All backups and jobs that work worse than before, with the most serious problems first.
     var gaps: [JobGap] {
-        let dataGaps = before.parts.compactMap { gap(in: $0) ?? gapOfIncrementalJob(in: $0) ?? weakerCopy(of: $0) }
+        let dataGaps = before.parts.compactMap {
+            gap(in: $0) ?? gapOfIncrementalJob(in: $0) ?? weakerCopy(of: $0)
+        }
         let labelsWithGaps = dataGaps.map(\.subject)
         let reportedJobs = before.parts.filter { labelsWithGaps.contains($0.label) }.flatMap(\.jobs)
         var failedBackups: [JobGap] = []
@@ -63,8 +65,6 @@ struct JobComparison {
         let words = "leaves only \(left.now) of its \(left.before) copies, although it reads \(saved.inWords)"
         return JobGap(subject: "job \(old.name)", problem: words)
     }
-
-    
 
     func isNew(_ job: SavedData.Job) -> Bool { !before.jobs.contains { $0.id == job.id } }
 
@@ -127,7 +127,9 @@ struct JobComparison {
         return newJobs.first { new in new.title == title && mayHaveSamePurpose(new, as: old) }
     }
 
-    func predecessor(of new: SavedData.Job) -> SavedData.Job? { before.jobs.first { successor(of: $0)?.id == new.id } }
+    func predecessor(of new: SavedData.Job) -> SavedData.Job? {
+        before.jobs.first { successor(of: $0)?.id == new.id }
+    }
 
     /// A new job that fails is always accepted, because it is unknown what it would write.
     private func mayHaveSamePurpose(_ new: SavedData.Job, as old: SavedData.Job) -> Bool {
@@ -150,14 +152,17 @@ struct JobComparison {
 
     /// The data is still saved, but its copy stays on its machine, or lacks a table.
     private func weakerCopy(of old: SavedData.Part) -> JobGap? {
-        guard let new = after.parts.first(where: { $0.label == old.label }), !new.saved.isEmpty, !old.saved.isEmpty else {
+        guard let new = after.parts.first(where: { $0.label == old.label }), !new.saved.isEmpty,
+            !old.saved.isEmpty
+        else {
             return nil
         }
         if old.isElsewhere, !new.isElsewhere {
             return JobGap(subject: old.label, problem: "its copy no longer leaves its machine")
         }
         let tables = (new.leftOutTables ?? []).subtracting(old.leftOutTables ?? []).sorted()
-        return tables.isEmpty ? nil : JobGap(subject: old.label, problem: "its dump now leaves out \(tables.inWords)")
+        return tables.isEmpty
+            ? nil : JobGap(subject: old.label, problem: "its dump now leaves out \(tables.inWords)")
     }
 
     private func hasNewLikelyJob(_ part: SavedData.Part) -> Bool {
@@ -227,7 +232,6 @@ struct JobComparison {
 }
 
 extension SavedData.Job {
-    
 
     /// Its name with its file and its machine, because several jobs may run the same program.
     var fullName: String { title ?? name }

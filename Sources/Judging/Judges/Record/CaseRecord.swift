@@ -1,7 +1,7 @@
 import Basics
 package import Evidence
-package import Surveys
 import Foundation
+package import Surveys
 
 /// Everything that the phases of a case have observed, which is the only input of ``Ruling``.
 ///
@@ -79,8 +79,8 @@ package struct CaseRecord: Codable, Sendable {
     @Indirect package var visit: VisitRecord?
     @Indirect package var secrets: SecretsRecord?
     /// The lab's own data, if a drill replaces it with a real backup.
- @Indirect package var dataBeforeRealBackup: LabSurvey?
- /// What the restore of a real backup has not brought back; nil if the case has restored none.
+    @Indirect package var dataBeforeRealBackup: LabSurvey?
+    /// What the restore of a real backup has not brought back; nil if the case has restored none.
     package var gapsOfRealBackup: [BackupGap]?
     /// The machines that were restarted after the recovery, and came up healthy.
     package var rebooted: [String]?
@@ -150,7 +150,7 @@ extension Verdict {
     }
 
     /// Adds a warning about the user's own settings; what concerns the lab must be a finding.
- mutating func warn(_ sentence: String) { warnings = ((warnings ?? []) + [sentence]).distinct }
+    mutating func warn(_ sentence: String) { warnings = ((warnings ?? []) + [sentence]).distinct }
 
     package mutating func add(_ check: Check) { checks = (checks ?? []) + [check] }
 }

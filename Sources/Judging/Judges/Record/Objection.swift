@@ -81,7 +81,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
             case .ledger: "the check of the clients' writes failed"
             case .survey: "the lab could not be surveyed"
             case .leftBehind: "the recovery has left a secret, access or a setting behind"
- case .backup: "the backup no longer works"
+            case .backup: "the backup no longer works"
             case .restart: "the recovery does not survive a boot"
             case .login: "a new SSH login with sudo no longer works"
             case .answers:

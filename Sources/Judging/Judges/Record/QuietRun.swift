@@ -29,7 +29,7 @@ package struct QuietRun: Codable, Sendable {
 
         package static let newPods = Plan(replacesPods: true)
 
- /// Rounds the duration of a case up to one of ``lengths``, or down to the longest of them.
+        /// Rounds the duration of a case up to one of ``lengths``, or down to the longest of them.
         ///
         /// Quiet runs are cached by their plan. So cases of about the same duration can share their quiet runs.
         static func length(covering seconds: Double) -> Int {
@@ -60,7 +60,7 @@ package struct QuietRun: Codable, Sendable {
             if repeatsRequests { actions.append("the section's requests") }
             if restarts { actions.append("a restart") }
             if replacesPods == true { actions.append("new pods") }
- let length = seconds == 0 ? "a few seconds" : "\(seconds) s"
+            let length = seconds == 0 ? "a few seconds" : "\(seconds) s"
             return actions.isEmpty ? length : "\(length), with \(actions.joined(separator: " and "))"
         }
     }

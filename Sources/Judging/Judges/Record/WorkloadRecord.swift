@@ -74,8 +74,10 @@ package struct WorkloadRecord: Codable, Sendable {
     /// The Secrets of the new leases that an app must read again by itself, as `NAMESPACE/NAME`.
     package var secretsToRotate: [String] {
         (after ?? []).flatMap { workload in
-            workload.leasesWithoutRestart.filter { !$0.isReadOnce && $0.hasReloader != true && !isOld($0, of: workload) }
-                .map(workload.secret)
+            workload.leasesWithoutRestart.filter {
+                !$0.isReadOnce && $0.hasReloader != true && !isOld($0, of: workload)
+            }
+            .map(workload.secret)
         }.distinct
     }
 

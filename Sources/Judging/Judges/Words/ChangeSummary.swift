@@ -122,8 +122,6 @@ struct ChangeSummary {
         return Effect.withheld(findings + others, installed: origins.afterTheChange.installed)
     }
 
-    
-
     var requiredColumns: [RequiredColumn] {
         harmless.newlyRequiredColumns.map {
             RequiredColumn(subject: $0, isHarmless: record.change?.images != nil || harmless.mayAlterCode)
@@ -134,10 +132,13 @@ struct ChangeSummary {
     var sideEffects: [PlainFinding] {
         guard let after = record.survey?.readings.first?.after else { return [] }
         let tolerated = Effect.all(.lost, of: comparisons[0].tolerated).map {
-            PlainFinding(.effect(.changed), .survey, $0.what, "\($0.detail) (a migration's own version, or in an emptyDir)")
+            PlainFinding(
+                .effect(.changed), .survey, $0.what,
+                "\($0.detail) (a migration's own version, or in an emptyDir)")
         }
         let newTimes = harmless.columnsWithNewTimes.map {
-            PlainFinding(.effect(.changed), .survey, $0, "has the time of the change in the rows with new ids")
+            PlainFinding(
+                .effect(.changed), .survey, $0, "has the time of the change in the rows with new ids")
         }
         let forgotten = harmless.kept.forgottenFolders(from: before, to: after).map { folder, setting in
             PlainFinding(
@@ -146,7 +147,8 @@ struct ChangeSummary {
         }
         let replicas = after.volumesWithFewerReplicas(than: before).map { claim, was, now in
             PlainFinding(
-                now > 1 ? .effect(.changed) : .harm(remedy: "Keep two replicas, so that it outlives a disk."), .backup,
+                now > 1 ? .effect(.changed) : .harm(remedy: "Keep two replicas, so that it outlives a disk."),
+                .backup,
                 "kubernetes: replicas of claim \(claim)", "are \(now) instead of \(was)")
         }
         return forgotten + replicas + tolerated + newTimes
@@ -223,8 +225,6 @@ extension ChangeSummary {
         return dataOnly.isEmpty ? Array(restoring.keys.sorted().prefix(1)) : dataOnly.keys.sorted()
     }
 }
-
-
 
 extension Verdict.ChangeReport.Effect {
     init(_ effect: Effect) {

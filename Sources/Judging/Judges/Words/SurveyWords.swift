@@ -16,7 +16,7 @@ struct SurveyWords {
         var notes = sentence("The survey did not read", unread)
         notes += sentence(
             "These are so large that only counts or sizes were compared", comparison.onlyCounted)
-        
+
         let notesOnAcceptedRows = comparison.allowances
         return notes + notesOnAcceptedRows
     }

@@ -50,8 +50,6 @@ struct VerdictWriter {
             name: name, holds: false, seen: objection.explanation.lines.joined(separator: "; "))
     }
 
-    
-
     /// An unused entry of `mayDiffer` should be removed, because it could hide a real loss later.
     private func nameUnusedEntries(in verdict: inout Verdict) {
         guard !judged.surveys.isEmpty else { return }

@@ -103,8 +103,9 @@ struct CasePage {
         let notesOnLab = verdict.change?.notesOnLab ?? []
         self.notesOnLab = notesOnLab
         hasNotesOnLab = !notesOnLab.isEmpty
-        notes = (verdict.notes ?? []).filter { $0 != diagnosis?.next && !notesOnLab.contains($0) }
- + [verdict.left].compactMap(\.self).map { "The section has left: \($0.joined(separator: "; "))." }
+        notes =
+            (verdict.notes ?? []).filter { $0 != diagnosis?.next && !notesOnLab.contains($0) }
+            + [verdict.left].compactMap(\.self).map { "The section has left: \($0.joined(separator: "; "))." }
         isChange = verdict.kind == .apply
         showsLoss = verdict.hasClients && (!isChange || verdict.lostWrites != nil)
         showsOutages = verdict.hasClients && (!isChange || !verdict.outages.isEmpty)

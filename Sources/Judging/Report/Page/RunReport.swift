@@ -30,7 +30,9 @@ package struct RunReport: Sendable {
         var page = ReportPage(
             runs, asked: asked, history: history, title: title, style: Self.text(PackageResources.style_css))
         page.dataTables = data.filter { !$0.rows.isEmpty || !$0.footnotes.isEmpty }
-        page.alerts += data.filter { $0.result != .passed }.map { "The backups of profile \($0.profile) have not passed. Their table says why." }
+        page.alerts += data.filter { $0.result != .passed }.map {
+            "The backups of profile \($0.profile) have not passed. Their table says why."
+        }
         guard let html = try Self.library().render(page, withTemplate: "page") else {
             preconditionFailure("the library holds the template it was made with")
         }

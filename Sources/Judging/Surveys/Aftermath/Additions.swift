@@ -9,16 +9,21 @@ package struct Additions {
     package init(from first: LabSurvey, to after: LabSurvey, history: CaseHistory, churn: Churn) {
         before = first.itemsByID
         self.after = after
-        let ofFault = [history.afterBackup, history.beforeFault, history.afterFault].flatMap(\.items).map(\.id)
+        let ofFault = [history.afterBackup, history.beforeFault, history.afterFault].flatMap(\.items).map(
+            \.id)
         let known = Set(before.keys).union(ofFault).union(churn.added)
         let added = churn.added.map { $0.split(separator: " in ", maxSplits: 1).map(String.init) }
         let growingData = Set(added.compactMap { $0.dropFirst().first })
         let growingFolders = Set(added.map { $0[0].dropLast($0[0].fileName.count) })
         items = after.items.filter { item in
-            guard !known.contains(item.id), !item.hasTestRecordsOfDrill, item.looksLike != .cache else { return false }
+            guard !known.contains(item.id), !item.hasTestRecordsOfDrill, item.looksLike != .cache else {
+                return false
+            }
             let isOfProgram = item.kind.isInFolder && item.server != nil
-            let isOfClients = (!item.isOutsideDataFolders && growingData.contains(item.within))
- || (item.kind == .file && growingFolders.contains(item.label.dropLast(item.label.fileName.count)))
+            let isOfClients =
+                (!item.isOutsideDataFolders && growingData.contains(item.within))
+                || (item.kind == .file
+                    && growingFolders.contains(item.label.dropLast(item.label.fileName.count)))
             return !isOfProgram && !isOfClients
         }
     }
@@ -26,7 +31,9 @@ package struct Additions {
     /// The labels of the new items; a new folder or database stands for all that is in it.
     package var labels: [String] {
         let ids = Set(items.map(\.id))
-        return items.filter { ids.isDisjoint(with: [$0.parentID, $0.folderID].compactMap(\.self)) }.map(\.label).distinct
+        return items.filter { ids.isDisjoint(with: [$0.parentID, $0.folderID].compactMap(\.self)) }.map(
+            \.label
+        ).distinct
     }
 
     /// The additions that alter what an old unit, program, server, role or database does, each with its entry.
@@ -35,19 +42,25 @@ package struct Additions {
     }
 
     private func setting(_ item: LabSurvey.Item) -> (String, String)? {
-        if item.kind == .definition, item.name.hasPrefix("of database properties"), before[item.parentID ?? ""] != nil {
+        if item.kind == .definition, item.name.hasPrefix("of database properties"),
+            before[item.parentID ?? ""] != nil
+        {
             return (item.label, "is a new setting of its database")
         }
         guard item.kind == .file, item.isConfiguration, !item.looksLikeCacheOrBackup,
-            let owner = item.name.wholeMatch(of: /.*\/([^\/]+)\.d\/[\w@-]+(?:\.[\w@-]+)*/)?.1, owner != "cron",
+            let owner = item.name.wholeMatch(of: /.*\/([^\/]+)\.d\/[\w@-]+(?:\.[\w@-]+)*/)?.1,
+            owner != "cron",
             !item.name.contains(/\.(bak|old|orig|save|disabled)$/)
         else { return nil }
         let isOfNewUnit = items.contains { $0.place == item.place && $0.name.fileName == owner }
-        return isOfNewUnit ? nil : (item.label, "is a new drop-in" + (owner.contains(".") ? " of \(owner)" : ""))
+        return isOfNewUnit
+            ? nil : (item.label, "is a new drop-in" + (owner.contains(".") ? " of \(owner)" : ""))
     }
 
     private func newSettings(of new: LabSurvey.Item) -> [(String, String)] {
-        guard [.server, .role, .unit].contains(new.kind), let old = before[new.id], old.doubt == nil else { return [] }
+        guard [.server, .role, .unit].contains(new.kind), let old = before[new.id], old.doubt == nil else {
+            return []
+        }
         if let file = new.about["file"], file != old.about["file"], file.isAt("/etc") {
             return [("\(new.place): file \(file)", "replaces the file of \(new.name)")]
         }

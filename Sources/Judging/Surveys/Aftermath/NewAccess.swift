@@ -30,7 +30,9 @@ package struct NewAccess: Sendable {
             return right.targets.contains { base.contains($0) && !old.contains($0) }
         }
         return Dictionary(grouping: gained, by: \.holder).sorted { $0.key < $1.key }.map { holder, own in
-            NewAccess(holder: holder, deeds: own.map(\.deed).distinct, isOfStranger: own.contains { $0.isOfStranger == true })
+            NewAccess(
+                holder: holder, deeds: own.map(\.deed).distinct,
+                isOfStranger: own.contains { $0.isOfStranger == true })
         }
     }
 }
@@ -38,8 +40,10 @@ package struct NewAccess: Sendable {
 extension LabSurvey {
     /// Without what could not be read, whose rights would all seem new.
     fileprivate var targetsOfRights: Set<String> {
-        let namespaces = items.filter { [.workload, .claim, .secret].contains($0.kind) && $0.place == "kubernetes" }
-            .map { "kubernetes: namespace \($0.name.prefix { $0 != "/" })" }
+        let namespaces = items.filter {
+            [.workload, .claim, .secret].contains($0.kind) && $0.place == "kubernetes"
+        }
+        .map { "kubernetes: namespace \($0.name.prefix { $0 != "/" })" }
         return Set(items.filter { $0.doubt == nil }.map(\.id) + namespaces)
     }
 }

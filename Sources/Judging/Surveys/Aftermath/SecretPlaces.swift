@@ -10,7 +10,9 @@ package struct SecretPlaces: Codable, Sendable {
     /// The places that have a secret which they did not have earlier, each with the names of those secrets.
     ///
     /// A secret that the earlier search has not seen anywhere may be the successor of one that was there.
-    package func new(since earlier: SecretPlaces, renewed: Set<String>) -> [(place: String, secrets: [String])] {
+    package func new(since earlier: SecretPlaces, renewed: Set<String>) -> [(
+        place: String, secrets: [String]
+    )] {
         let old = earlier.names.map { (place: Place($0.key), names: $0.value) }
         return names.sorted { $0.key < $1.key }.compactMap { label, secrets in
             let place = Place(label)
@@ -33,9 +35,10 @@ private struct Place {
         isOfPod = label.contains(/\/(pods|containerd)\//)
     }
 
-    /// A pod may move to another machine. A file may be kept aside with its folder, or under a longer name.
+    /// A pod may move to another machine, and a file may be kept aside with its folder, or under a longer name.
     func isSame(as old: Place) -> Bool {
         guard machine == old.machine || isOfPod else { return false }
-        return shape == old.shape || (shape.hasPrefix(": file ") && shape.fileName.hasPrefix(old.shape.fileName))
+        return shape == old.shape
+            || (shape.hasPrefix(": file ") && shape.fileName.hasPrefix(old.shape.fileName))
     }
 }

@@ -31,7 +31,9 @@ package struct EmptyTables {
     /// then, which would make a verdict depend on chance.
     ///
     /// - Parameter files: The new text of each changed file, by its path.
-    package static func overwrittenTables(in files: [String: String], besides oldTexts: [String]) -> [String: String] {
+    package static func overwrittenTables(in files: [String: String], besides oldTexts: [String]) -> [String:
+        String]
+    {
         let known = Set(oldTexts.flatMap(statements).map(\.text))
         let found = files.sorted(by: <).flatMap { path, text in
             statements(in: text).filter { !known.contains($0.text) }.map { ($0.table, path) }

@@ -2,11 +2,15 @@ extension KeptData {
     /// The label of each data folder whose path the change has removed from a settings file, with that file.
     ///
     /// This does not count as a loss, because the program may still use the folder by default.
-    package func forgottenFolders(from first: LabSurvey, to last: LabSurvey) -> [(folder: String, setting: String)] {
+    package func forgottenFolders(from first: LabSurvey, to last: LabSurvey) -> [(
+        folder: String, setting: String
+    )] {
         let later = last.itemsByID
         let reportedLabels = Set(findings.map(\.item.label))
         return first.items(.file).filter { !data.ids.contains($0.id) }.flatMap { setting in
-            forgottenFolders(of: setting, later: later).map { ("\(setting.place): folder \($0)", setting.name) }
+            forgottenFolders(of: setting, later: later).map {
+                ("\(setting.place): folder \($0)", setting.name)
+            }
         }.filter { !reportedLabels.contains($0.folder) }
     }
 

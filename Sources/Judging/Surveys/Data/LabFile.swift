@@ -163,7 +163,9 @@ extension LabSurvey.Item {
     package var path: String { about["path"] ?? name }
 
     /// For the volume of a claim, the claim's name as `NAMESPACE/NAME`; otherwise nil.
-    package var claim: String? { name.hasPrefix("of claim ") ? String(name.dropFirst("of claim ".count)) : nil }
+    package var claim: String? {
+        name.hasPrefix("of claim ") ? String(name.dropFirst("of claim ".count)) : nil
+    }
 
     /// Returns the list that ``about`` stores under `key`, with one element on each line.
     func list(_ key: String) -> [String] {

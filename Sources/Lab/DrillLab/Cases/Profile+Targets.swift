@@ -29,14 +29,15 @@ extension Profile {
         package let drill: String, name: String
         package let targets: Targets
         package let backup: [BackupStep]
- package let losesWritesSinceBackup: Bool
+        package let losesWritesSinceBackup: Bool
     }
 
     package var caseOutlines: [CaseOutline] {
         cases.map { one in
             CaseOutline(
                 drill: one.declared.drill, name: one.declared.name, targets: one.targets,
-                backup: one.backup.compactMap(BackupStep.init), losesWritesSinceBackup: one.losesWritesSinceBackup)
+                backup: one.backup.compactMap(BackupStep.init),
+                losesWritesSinceBackup: one.losesWritesSinceBackup)
         }
     }
 

@@ -130,9 +130,11 @@ struct SandboxedLab: RunningLab {
         try await testbed.survey(of: base ?? profile, withData: withData, after: earlier)
     }
 
-    func places(of secrets: [String: String]) async throws -> SecretPlaces { try await testbed.places(of: secrets) }
+    func places(of secrets: [String: String]) async throws -> SecretPlaces {
+        try await testbed.places(of: secrets)
+    }
 
- func traces(after first: LabSurvey) async -> LabSurvey {
+    func traces(after first: LabSurvey) async -> LabSurvey {
         await testbed.traces(of: profile.manifest, after: first)
     }
 

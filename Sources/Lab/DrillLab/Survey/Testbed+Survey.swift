@@ -74,7 +74,8 @@ extension Testbed {
         guard !secrets.isEmpty else { return SecretPlaces([:]) }
         let requests = try await (sandbox.runningMachines() + [Self.outside]).map { place in
             var request = SurveyRequest(
-                place == Self.outside ? [.leaksInCluster] : [.leaks, .leaksInCluster], in: place, seconds: 90 * slowdown)
+                place == Self.outside ? [.leaksInCluster] : [.leaks, .leaksInCluster], in: place,
+                seconds: 90 * slowdown)
             request.secrets = secrets
             return request
         }

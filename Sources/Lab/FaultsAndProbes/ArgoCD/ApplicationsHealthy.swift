@@ -27,7 +27,7 @@ struct ApplicationsHealthy: Probe, Component {
 
         var isPaused: Bool { metadata.annotations?[ApplicationsHealthy.pause] == "true" }
 
- var state: String {
+        var state: String {
             "\(status?.sync?.status ?? "Unknown") and \(status?.health?.status ?? "Unknown")"
         }
 
@@ -54,7 +54,7 @@ struct ApplicationsHealthy: Probe, Component {
     }
 
     static let refresh = "argocd.argoproj.io/refresh"
- private static let pause = "argocd.argoproj.io/skip-reconcile"
+    private static let pause = "argocd.argoproj.io/skip-reconcile"
     let namespace: String
     private let expected: [String]
     private let excepted: [String]
@@ -107,7 +107,7 @@ struct ApplicationsHealthy: Probe, Component {
                 !excepted.contains($0.metadata.name)
             }
             if all.contains(where: \.isPaused) { return all }
- let waiting = all.filter { $0.metadata.annotations?[Self.refresh] != nil }.map(\.metadata.name)
+            let waiting = all.filter { $0.metadata.annotations?[Self.refresh] != nil }.map(\.metadata.name)
             guard waiting.isEmpty else {
                 throw NotYet("it has not refreshed \(waiting.joined(separator: ", "))")
             }

@@ -85,7 +85,9 @@ package struct BackupJobs {
             }
             var now = await readCounts(of: stores)
             jobs[number]?.dumped = Set(now.filter { $1.ofRecords > counts[$0]?.ofRecords ?? .max }.keys)
-            for (label, reads) in now { jobs[number]?.skippedTables[label] = counts[label].map(reads.unscannedTables) }
+            for (label, reads) in now {
+                jobs[number]?.skippedTables[label] = counts[label].map(reads.unscannedTables)
+            }
             // A job may dump each table by name, and so skip the table with the store's records.
             let scanned = now.filter { counts[$0].map($1.hasScannedAllTables) == true }
             for (label, reads) in scanned where jobs[number]?.dumped.contains(label) == false {
@@ -105,9 +107,12 @@ package struct BackupJobs {
             in: survey, newBackups: newCopies)
         let replicated = survey.replicatedClaims
         let volumes = survey.items(.volume).filter { $0.claim.map(replicated.contains) == true }
-        for (number, own) in copies { jobs[number]?.copies = own
+        for (number, own) in copies {
+            jobs[number]?.copies = own
             let used = volumes.filter { volume in
-                own[volume.place, default: []].contains { $0.isAt(volume.path) && !withBackups.isLiveData($0, on: volume.place) }
+                own[volume.place, default: []].contains {
+                    $0.isAt(volume.path) && !withBackups.isLiveData($0, on: volume.place)
+                }
             }
             jobs[number]?.replicatedClaims = Set(used.compactMap(\.claim))
             jobs[number]?.places += own.filter { machine, paths in

@@ -1,9 +1,9 @@
-import Provisioning
 import Basics
 package import DrillLab
 import DrillManifest
 package import Evidence
 import Findings
+import Provisioning
 package import Runbooks
 import Surveys
 
@@ -22,16 +22,22 @@ extension DataCoverage {
             if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
             if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }
             let restores = cases.compactMap { one in
-                Restore(of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) })
+                Restore(
+                    of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) }
+                )
             }
             // List an unused folder only as a remark: a job that reads it may just use a program or Compose file in it.
-            if part.isUnused || data.isLeftOver(part), restores.allSatisfy({ !$0.outline.targets.machines.isEmpty }) {
+            if part.isUnused || data.isLeftOver(part),
+                restores.allSatisfy({ !$0.outline.targets.machines.isEmpty })
+            {
                 unused.append(data.title(of: part))
                 continue
             }
             let stated = production.backupEvery?.seconds
             let limits = restores.compactMap { $0.allowedLoss(by: map) } + [stated].compactMap(\.self)
-            var row = row(of: part, restore: restores.min { $0.rank < $1.rank }, limit: limits.min(), statedPause: stated)
+            var row = row(
+                of: part, restore: restores.min { $0.rank < $1.rank }, limit: limits.min(),
+                statedPause: stated)
             row.acceptance = production.acceptedGaps.first { Declarations.matches($0.data, row.data) }?.reason
             rows.append(row)
         }
@@ -43,13 +49,16 @@ extension DataCoverage {
             ("These databases are empty in the lab, so it is not known what saves them", data.emptyDatabases),
             ("These entries of `acceptedGaps` match no gap, so remove them", needless),
         ].filter { !$1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))." }
-        return DataTable(profile: profile.name, rows: rows, remarks: idleJobs.map { "The job \($0)" } + remarks + lists)
+        return DataTable(
+            profile: profile.name, rows: rows, remarks: idleJobs.map { "The job \($0)" } + remarks + lists)
     }
 
     /// - Parameters:
     ///   - limit: The seconds of writes that may be lost.
     ///   - statedPause: The manifest's `backupEvery`, which stands for the schedule of a job that the lab does not start.
-    private func row(of part: LabData.Part, restore: Restore?, limit: Double?, statedPause: Double?) -> DataTable.Row {
+    private func row(of part: LabData.Part, restore: Restore?, limit: Double?, statedPause: Double?)
+        -> DataTable.Row
+    {
         let (readers, missing) = savers(of: part)
         let savers = readers.isEmpty ? sources(of: part, by: restore) : readers
         let restoredIn = restore?.words ?? "no drill"
@@ -57,7 +66,8 @@ extension DataCoverage {
             let isKnown = isWatched(part)
             return .init(
                 data: data.title(of: part), savedBy: isKnown ? "nothing seen" : "not known",
-                copyIsOn: isKnown ? "-" : "not known", restoredIn: restoredIn, gap: isKnown ? .notSaved : .notKnown)
+                copyIsOn: isKnown ? "-" : "not known", restoredIn: restoredIn,
+                gap: isKnown ? .notSaved : .notKnown)
         }
         let chain = withCarriers(savers).compactMap { jobs[$0] }
         let senders = chain.filter { !$0.places(awayFrom: part).isEmpty }
@@ -76,11 +86,15 @@ extension DataCoverage {
             } else {
                 nil
             }
-        let names = own.map { $0.scheduled.name + ($0.scheduled.listed == nil ? " (nothing schedules it)" : "") }
+        let names = own.map {
+            $0.scheduled.name + ($0.scheduled.listed == nil ? " (nothing schedules it)" : "")
+        }
         let elsewhere = senders.flatMap { $0.places(awayFrom: part) }.distinct.joined(separator: ", ")
         return .init(
-            data: data.title(of: part), savedBy: names.distinct.joined(separator: ", ") + (isInPart ? " (in part)" : ""),
-            copyIsOn: chain.allSatisfy(\.places.isEmpty) ? "not known" : senders.isEmpty ? "the same machine" : elsewhere,
+            data: data.title(of: part),
+            savedBy: names.distinct.joined(separator: ", ") + (isInPart ? " (in part)" : ""),
+            copyIsOn: chain.allSatisfy(\.places.isEmpty)
+                ? "not known" : senders.isEmpty ? "the same machine" : elsewhere,
             restoredIn: restoredIn, gap: gap)
     }
 
@@ -141,7 +155,9 @@ private struct Restore {
     var rank: (Int, Int) { (State.allCases.firstIndex(of: state) ?? 0, outline.targets.machines.count) }
     /// The seconds of writes that its drill may lose; nil if the case restores no backup, or its row names no time.
     func allowedLoss(by map: [RecoveryMap.Row]) -> Double? {
-        guard !outline.backup.isEmpty, let row = map.first(where: { $0.drill == outline.drill }) else { return nil }
+        guard !outline.backup.isEmpty, let row = map.first(where: { $0.drill == outline.drill }) else {
+            return nil
+        }
         if case .seconds(let seconds) = row.lossBudget.measure { return seconds }
         return outline.losesWritesSinceBackup ? 0 : nil
     }

@@ -22,18 +22,19 @@ package struct DataCoverage {
     package var restoredFrom: [String: Int] = [:]
 
     /// The jobs that have made a copy of a part, and the files or tables that none of them has copied.
- package func savers(of part: LabData.Part) -> (jobs: [Int], missing: [String]) {
+    package func savers(of part: LabData.Part) -> (jobs: [Int], missing: [String]) {
         let ofFiles = readers(of: part)
         let ofVolumes = volumeSavers(of: part)
-        return ofVolumes.isEmpty ? ofFiles : (Set(ofFiles.jobs + ofVolumes).sorted(), []) }
+        return ofVolumes.isEmpty ? ofFiles : (Set(ofFiles.jobs + ofVolumes).sorted(), [])
+    }
 
- /// The jobs during which Longhorn backed up every volume that holds the part.
+    /// The jobs during which Longhorn backed up every volume that holds the part.
     func volumeSavers(of part: LabData.Part) -> [Int] {
         jobs.filter { part.isOn(claims: $1.savedClaims) }.keys.sorted()
     }
 
     /// The jobs that have read a part and made a copy, and what none of them has read.
- private func readers(of part: LabData.Part) -> (jobs: [Int], missing: [String]) {
+    private func readers(of part: LabData.Part) -> (jobs: [Int], missing: [String]) {
         let members = members(of: part)
         let read = jobs.filter { !$1.places.isEmpty }.mapValues { job in
             members.indices.filter { job.read[members[$0].machine]?.contains(members[$0].path) == true }
@@ -49,13 +50,15 @@ package struct DataCoverage {
             let skipped = copies.keys.compactMap { jobs[$0] }.map { job in
                 job.dumped.contains(part.label) ? job.skippedTables[part.label, default: []] : []
             }
-            return (copies.keys.sorted(), skipped.reduce(skipped.first ?? []) { $0.intersection($1) }.sorted())
+            return (
+                copies.keys.sorted(), skipped.reduce(skipped.first ?? []) { $0.intersection($1) }.sorted()
+            )
         }
         // Ignore jobs that read only a few files: they may just have restarted the service.
         let most = read.values.map(\.count).max() ?? 0
         let copies = read.filter { 10 * $1.count > most }
         let unread = Set(members.indices).subtracting(copies.values.joined())
- return (copies.keys.sorted(), unread.sorted().map { members[$0].path })
+        return (copies.keys.sorted(), unread.sorted().map { members[$0].path })
     }
 
     func members(of part: LabData.Part) -> [(machine: String, path: String)] {

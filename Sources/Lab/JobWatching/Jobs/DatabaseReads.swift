@@ -8,7 +8,7 @@ struct DatabaseReads {
     /// How often the store's records were read; only a dump of the whole database reads them.
     let ofRecords: Int
     /// The full reads of each other table, by its name.
- private let ofTables: [Substring: (count: Int, hasRows: Bool)]
+    private let ofTables: [Substring: (count: Int, hasRows: Bool)]
 
     /// Nil if the server does not count its reads.
     init?(of store: MachineStore, in lab: LabAccess) async {
@@ -17,7 +17,9 @@ struct DatabaseReads {
         else { return nil }
         self.store = store
         ofRecords = count
-        let tables = printed.matches(of: /table\t([^\t]+)\t(\d+)\t([tf])/).map { ($0.1, (Int($0.2) ?? 0, $0.3 == "t")) }
+        let tables = printed.matches(of: /table\t([^\t]+)\t(\d+)\t([tf])/).map {
+            ($0.1, (Int($0.2) ?? 0, $0.3 == "t"))
+        }
         ofTables = Dictionary(tables) { first, _ in first }
     }
 

@@ -57,7 +57,7 @@ package struct LabJobs: Sendable {
             job.unreadSchedule = scheduled.unreadSchedule
             job.visitedParts = coverage.jobs[number].map { coverage.parts(visitedBy: $0).map(\.label) }
             job.failure = seen.failures[number].map { Self.explained($0.description) }
- job.lacksNetwork = seen.failures[number].map { TaskObstacle(shownBy: $0.description) == .network }
+            job.lacksNetwork = seen.failures[number].map { TaskObstacle(shownBy: $0.description) == .network }
             job.neverRuns = seen.failures[number]?.exit == JobNeverRuns.status
             job.leavesCopy = coverage.jobs[number]?.places.isEmpty == false
             job.output = coverage.jobs[number].map(SavedData.Output.init)
@@ -72,7 +72,8 @@ package struct LabJobs: Sendable {
             !jobs[(index + 1)...].contains { $0.id == jobs[index].id }
         }
         for index in lastRuns where !known.contains(jobs[index].id) || jobs[index].readsChangedFile {
-            guard let visited = coverage.jobs[index + 1].map(coverage.parts(visitedBy:)), !visited.isEmpty else { continue }
+            guard let visited = coverage.jobs[index + 1].map(coverage.parts(visitedBy:)), !visited.isEmpty
+            else { continue }
             say("running job \(found[index].name) on old files")
             jobs[index].deletesAfterDays = try? await OldFiles.deleted(by: found[index], in: visited, of: lab)
         }
@@ -140,19 +141,20 @@ extension DataCoverage {
     }
 
     /// The parts whose folders a job has listed, except servers, which list their folders for any query.
-    fileprivate func parts(visitedBy job: BackupJobs.Job) -> [LabData.Part] { data.parts.filter { part in
+    fileprivate func parts(visitedBy job: BackupJobs.Job) -> [LabData.Part] {
+        data.parts.filter { part in
             part.server == nil
                 && part.watchedFiles.contains { file in
                     let folder = file.path.dropLast(file.path.fileName.count + 1)
                     return job.listed[file.machine]?.contains(String(folder)) == true
                 }
         }
-        
+
     }
 
     fileprivate func saving(_ part: LabData.Part) -> SavedData.Part {
         let (savers, missing) = savers(of: part)
- let chain = withCarriers(savers).compactMap { jobs[$0] }
+        let chain = withCarriers(savers).compactMap { jobs[$0] }
         var found = SavedData.Part(label: part.label)
         found.jobs = chain.map(\.scheduled.id)
         let scheduled = savers.compactMap { jobs[$0]?.scheduled }
@@ -163,7 +165,7 @@ extension DataCoverage {
         guard part.server == nil else {
             if savers.isEmpty { found.unsaved = [part.label] } else { found.saved = [part.label] }
             found.leftOutTables = Set(missing)
- found.likelyJob = savers.isEmpty ? mainReader(of: part)?.scheduled.id : nil
+            found.likelyJob = savers.isEmpty ? mainReader(of: part)?.scheduled.id : nil
             return found
         }
         let watched = Set(members(of: part).map(\.path))

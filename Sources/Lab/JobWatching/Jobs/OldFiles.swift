@@ -1,9 +1,9 @@
-import Provisioning
-import EmbeddedPython
 import Basics
 import DrillLab
+import EmbeddedPython
 import FaultsAndProbes
 import Foundation
+import Provisioning
 import Surveys
 
 /// Runs a job on old files, since one such as `find -mtime +30 -delete` does nothing in a new lab.
@@ -13,10 +13,14 @@ enum OldFiles {
     /// Returns the age in days of the youngest file that the job deletes, by the label of its data.
     ///
     /// The lab's own files stay young, so the trial loses no data.
-    static func deleted(by job: ScheduledJob, in parts: [LabData.Part], of lab: LabAccess) async throws -> [String: Int] {
+    static func deleted(by job: ScheduledJob, in parts: [LabData.Part], of lab: LabAccess) async throws
+        -> [String: Int]
+    {
         var paths: [String: [String: [String]]] = [:]
         for part in parts where part.files.contains(where: { $0.item.kind != .database }) {
-            for file in part.watchedFiles { paths[file.machine, default: [:]][part.label, default: []].append(file.path) }
+            for file in part.watchedFiles {
+                paths[file.machine, default: [:]][part.label, default: []].append(file.path)
+            }
         }
         guard !paths.isEmpty else { return [:] }
         func run(_ verb: String, input: [String: String] = [:]) async throws -> [String] {
@@ -25,11 +29,13 @@ enum OldFiles {
             }
             return Array(printed.values.joined())
         }
-        _ = try await run("plant", input: paths.mapValues { String(decoding: try JSONEncoder().encode($0), as: UTF8.self) })
+        _ = try await run(
+            "plant", input: paths.mapValues { String(decoding: try JSONEncoder().encode($0), as: UTF8.self) })
         // A job that fails halfway may have deleted files too.
         _ = try await lab.succeeds(job.command)
         return try await run("collect").reduce(into: [:]) { all, line in
-            all.merge(try JSONDecoder().decode([String: Int].self, from: Data(line.utf8)), uniquingKeysWith: min)
+            all.merge(
+                try JSONDecoder().decode([String: Int].self, from: Data(line.utf8)), uniquingKeysWith: min)
         }
     }
 }

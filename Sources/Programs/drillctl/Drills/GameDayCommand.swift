@@ -112,7 +112,9 @@ struct GameDayCommand: AsyncParsableCommand {
             try await dataTables(of: plan, board)
         }
         metrics.data = data
-        metrics.cases = plan.cases.filter { !plan.leftOut.contains($0) }.map { ($0.profile, $0.drill, $0.name, board.verdict(of: $0)) }
+        metrics.cases = plan.cases.filter { !plan.leftOut.contains($0) }.map {
+            ($0.profile, $0.drill, $0.name, board.verdict(of: $0))
+        }
         // Each of these runs even if another one failed, so that one error does not hide the other results.
         let results = [
             Result { try close(board, plan, store, data: data, folder: folder) },
@@ -154,7 +156,8 @@ struct GameDayCommand: AsyncParsableCommand {
         for name in plan.profiles {
             let verdicts = plan.cases.filter { $0.profile == name }.compactMap(board.verdict)
             guard !verdicts.isEmpty else { continue }
-            let environment = try DrillEnvironment(settings: Settings.current.with(profile: name, provider: provider))
+            let environment = try DrillEnvironment(
+                settings: Settings.current.with(profile: name, provider: provider))
             tables.append(try await DataTable.seen(in: environment, verdicts: verdicts))
         }
         return tables

@@ -52,7 +52,9 @@ package final class BringUp: Sendable {
     }
 
     /// Runs `body`, and every few seconds tells what it is waiting for, unless that is the same as last time.
-    package static func tellingObstacles(_ tell: @escaping @Sendable (String) -> Void, _ body: () async throws -> Void)
+    package static func tellingObstacles(
+        _ tell: @escaping @Sendable (String) -> Void, _ body: () async throws -> Void
+    )
         async throws
     {
         let obstacle = Obstacle()
