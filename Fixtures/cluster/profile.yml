@@ -6,6 +6,7 @@ provider: containers
 production:
   networks: [192.168.1.201/32, 192.168.1.202/32, 192.168.1.203/32]
   backupEvery: 24h
+  acceptedGaps: {"pi1: /var/lib/redis": "It is the cache of Argo CD, which fills it again from Git."}
 
 machines:
   pi1: {aliases: [pi1.home], cpus: 2, memory: 2GiB}
@@ -535,6 +536,7 @@ drills:
           - *dump-postgres
           - {run: systemctl start backup@gitea, on: pi2}
           - {run: systemctl start backup@documents, on: pi3}
+          - {run: systemctl start backup@etcd, on: pi1}
           - {run: bash plays/scripts/copy-backups.sh}
         inject: {use: machine.destroy, target: pi2}
         confirm: {use: machine.unreachable, target: pi2}

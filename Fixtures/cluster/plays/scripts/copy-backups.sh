@@ -1,5 +1,5 @@
 #!/bin/bash
-# Copies to ~/backups what a blank pi2 or pi3 is filled from. Run it daily, after the machines' dumps.
+# Copies to ~/backups what a blank machine is filled from. Run it daily, after the machines' dumps.
 # The last copy is replaced only by a complete one.
 set -euo pipefail
 umask 077
@@ -17,6 +17,7 @@ fetch() {
     echo "$newest"
 }
 { fetch pi2 postgres; fetch pi2 gitea; fetch pi3 documents; } | sort | sed -n 1p >taken
+fetch pi1 etcd >/dev/null
 
 # The machines keep neither of these, since both hold secrets.
 ssh -n pi2 sudo docker exec postgres pg_dumpall --globals-only >roles.sql

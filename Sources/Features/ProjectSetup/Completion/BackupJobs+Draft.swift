@@ -33,7 +33,8 @@ extension BackupJobs {
             Reporter.shared.tell("running job \(number) of \(found.count): \(job.name)")
             await lab.write(number, to: stores)
         }
-        coverage.idleJobs = coverage.idleJobs.map(scratch.redact)
+        coverage.installed = try InstalledFiles(in: sandbox).atBuild()
+ coverage.idleJobs = coverage.idleJobs.map(scratch.redact)
         coverage.remarks = coverage.remarks.map(scratch.redact)
     }
 }

@@ -103,7 +103,7 @@ extension VerdictList {
             guard let left = verdict.left else { return [] }
             let shown = left.prefix(limit == nil ? left.count : 5).map { "  + \($0)" }
             let more = left.count > shown.count ? ["  and \(left.count - shown.count) more"] : []
-            return ["what the section of \(name(verdict)) has left:"] + shown + more
+            return ["what \(name(verdict)) has left:"] + shown + more
         }
         let lines = EffectList(of: change, within: limit).text
         guard verdict.survey != nil else {

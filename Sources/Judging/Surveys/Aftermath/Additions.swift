@@ -31,9 +31,10 @@ package struct Additions {
     /// The labels of the new items; a new folder or database stands for all that is in it.
     package var labels: [String] {
         let ids = Set(items.map(\.id))
-        return items.filter { ids.isDisjoint(with: [$0.parentID, $0.folderID].compactMap(\.self)) }.map(
-            \.label
-        ).distinct
+        let outermost = items.filter { ids.isDisjoint(with: [$0.parentID, $0.folderID].compactMap(\.self)) }
+        return Effect.joiningFiles(outermost.map { Effect(.added, $0) }).map {
+            $0.count > 1 ? "\($0.what) (\($0.count.counting("file")))" : $0.item.label
+        }.distinct
     }
 
     /// The additions that alter what an old unit, program, server, role or database does, each with its entry.

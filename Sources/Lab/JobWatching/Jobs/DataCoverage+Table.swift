@@ -35,8 +35,7 @@ extension DataCoverage {
             }
             let stated = production.backupEvery?.seconds
             let limits = restores.compactMap { $0.allowedLoss(by: map) } + [stated].compactMap(\.self)
-            var row = row(
-                of: part, restore: restores.min { $0.rank < $1.rank }, limit: limits.min(),
+            var row = row( of: part, restores: restores, limit: limits.min(),
                 statedPause: stated)
             row.acceptance = production.acceptedGaps.first { Declarations.matches($0.data, row.data) }?.reason
             rows.append(row)
@@ -56,13 +55,19 @@ extension DataCoverage {
     /// - Parameters:
     ///   - limit: The seconds of writes that may be lost.
     ///   - statedPause: The manifest's `backupEvery`, which stands for the schedule of a job that the lab does not start.
-    private func row(of part: LabData.Part, restore: Restore?, limit: Double?, statedPause: Double?)
+    private func row(of part: LabData.Part, restores: [Restore], limit: Double?, statedPause: Double?)
         -> DataTable.Row
     {
-        let (readers, missing) = savers(of: part)
+        let restore = restores.min { $0.rank < $1.rank }
+ let (readers, unsaved) = savers(of: part)
+        // A job may leave out what a program makes again, if a drill has shown that on a blank machine.
+        let missing = restores.contains(where: \.hasRebuilt) && part.server == nil ? [] : unsaved.filter { !installed.contains($0) }
         let savers = readers.isEmpty ? sources(of: part, by: restore) : readers
         let restoredIn = restore?.words ?? "no drill"
         guard !savers.isEmpty else {
+            if part.server == nil, part.files.flatMap(\.members).allSatisfy(installed.contains) {
+                return .init(data: data.title(of: part), savedBy: "the plays", copyIsOn: "-", restoredIn: restoredIn, gap: nil)
+            }
             let isKnown = isWatched(part)
             return .init(
                 data: data.title(of: part), savedBy: isKnown ? "nothing seen" : "not known",
@@ -153,6 +158,9 @@ private struct Restore {
 
     /// The sort key: by state, and then a drill of just this data before a drill of its whole machine.
     var rank: (Int, Int) { (State.allCases.firstIndex(of: state) ?? 0, outline.targets.machines.count) }
+    /// Whether the data has come back whole after the loss of its machine.
+    var hasRebuilt: Bool { state == .passed && !outline.targets.machines.isEmpty }
+
     /// The seconds of writes that its drill may lose; nil if the case restores no backup, or its row names no time.
     func allowedLoss(by map: [RecoveryMap.Row]) -> Double? {
         guard !outline.backup.isEmpty, let row = map.first(where: { $0.drill == outline.drill }) else {
