@@ -6,7 +6,9 @@ provider: containers
 production:
   networks: [192.168.1.201/32, 192.168.1.202/32, 192.168.1.203/32]
   backupEvery: 24h
-  acceptedGaps: {"pi1: /var/lib/redis": "It is the cache of Argo CD, which fills it again from Git."}
+  acceptedGaps:
+    "pi1: /var/lib/redis": It is the cache of Argo CD, which fills it again from Git.
+    "pi2: /srv/*/secrets": The plays copy them from the secret store, as NodeLoss shows.
 
 machines:
   pi1: {aliases: [pi1.home], cpus: 2, memory: 2GiB}

@@ -23,7 +23,9 @@ package struct QuietRunNeed: Sendable {
 
     /// Finds the next quiet run; nil if every difference is explained, or if no further quiet run can change the result.
     package init?(of record: CaseRecord) {
-        guard let survey = record.survey, let rules = record.rules, record.ending?.cause != .leftBehind else {
+        guard let survey = record.survey, let rules = record.rules,
+            Ruling.finalObjection(to: record)?.cause != .leftBehind
+        else {
             return nil
         }
         var isAlreadyUnproven = false

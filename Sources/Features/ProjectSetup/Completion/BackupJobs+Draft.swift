@@ -34,7 +34,7 @@ extension BackupJobs {
             await lab.write(number, to: stores)
         }
         coverage.installed = try InstalledFiles(in: sandbox).atBuild()
- coverage.idleJobs = coverage.idleJobs.map(scratch.redact)
+        coverage.idleJobs = coverage.idleJobs.map(scratch.redact)
         coverage.remarks = coverage.remarks.map(scratch.redact)
     }
 }

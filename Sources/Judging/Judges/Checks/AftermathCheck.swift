@@ -33,7 +33,9 @@ struct AftermathCheck: Check {
     private var access: [PlainFinding] {
         guard record.surveysData else { return [] }
         return NewAccess.all(from: survey.before, to: after).map { access in
-            let text = "may now \(access.deeds.inWords)"
+            let more =
+                access.deeds.count > 2 ? ", and do \((access.deeds.count - 2).counting("more thing"))" : ""
+            let text = "may now \(access.deeds.prefix(2).joined(separator: " and "))\(more)"
             if record.isDrill { return harm("Have the section take this access back.", access.holder, text) }
             return access.isOfStranger
                 ? harm("Correct the change.", access.holder, text)

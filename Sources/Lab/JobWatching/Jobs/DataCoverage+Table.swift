@@ -35,7 +35,8 @@ extension DataCoverage {
             }
             let stated = production.backupEvery?.seconds
             let limits = restores.compactMap { $0.allowedLoss(by: map) } + [stated].compactMap(\.self)
-            var row = row( of: part, restores: restores, limit: limits.min(),
+            var row = row(
+                of: part, restores: restores, limit: limits.min(),
                 statedPause: stated)
             row.acceptance = production.acceptedGaps.first { Declarations.matches($0.data, row.data) }?.reason
             rows.append(row)
@@ -59,14 +60,18 @@ extension DataCoverage {
         -> DataTable.Row
     {
         let restore = restores.min { $0.rank < $1.rank }
- let (readers, unsaved) = savers(of: part)
+        let (readers, unsaved) = savers(of: part)
         // A job may leave out what a program makes again, if a drill has shown that on a blank machine.
-        let missing = restores.contains(where: \.hasRebuilt) && part.server == nil ? [] : unsaved.filter { !installed.contains($0) }
+        let missing =
+            restores.contains(where: \.hasRebuilt) && part.server == nil
+            ? [] : unsaved.filter { !installed.contains($0) }
         let savers = readers.isEmpty ? sources(of: part, by: restore) : readers
         let restoredIn = restore?.words ?? "no drill"
         guard !savers.isEmpty else {
-            if part.server == nil, part.files.flatMap(\.members).allSatisfy(installed.contains) {
-                return .init(data: data.title(of: part), savedBy: "the plays", copyIsOn: "-", restoredIn: restoredIn, gap: nil)
+            if isInstalled(part) {
+                return .init(
+                    data: data.title(of: part), savedBy: "the plays", copyIsOn: "-", restoredIn: restoredIn,
+                    gap: nil)
             }
             let isKnown = isWatched(part)
             return .init(
@@ -101,6 +106,15 @@ extension DataCoverage {
             copyIsOn: chain.allSatisfy(\.places.isEmpty)
                 ? "not known" : senders.isEmpty ? "the same machine" : elsewhere,
             restoredIn: restoredIn, gap: gap)
+    }
+
+    /// Plays may also fill a claim or an app's own folder with sample data, which production's plays do not bring back.
+    private func isInstalled(_ part: LabData.Part) -> Bool {
+        part.server == nil
+            && part.files.allSatisfy { file in
+                file.claim == nil && file.item.facts["owner"] == "root:root"
+                    && file.members.allSatisfy(installed.contains)
+            }
     }
 
     /// A real schedule counts, whatever the manifest says.

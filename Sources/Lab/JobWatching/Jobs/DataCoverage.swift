@@ -16,8 +16,8 @@ package struct DataCoverage {
     /// The claims on Longhorn volumes; for these it is always known whether a job has saved them.
     var longhornClaims: Set<String> = []
     /// The paths of the files that the plays install, and so bring back without any copy.
- package var installed: Set<String> = []
- package var remarks: [String] = []
+    package var installed: Set<String> = []
+    package var remarks: [String] = []
     /// The jobs that never run or fail, each with the reason.
     package var idleJobs: [String] = []
     /// By a part's label, the job whose backup a section used to restore that part.
