@@ -3,6 +3,7 @@ import DrillEngine
 import DrillLab
 import FaultsAndProbes
 import JobWatching
+import Provisioning
 
 extension DataCoverage {
     /// The YAML lines of a case's `backup` key; `needed` maps a job's number to the reason why the case needs that job.
