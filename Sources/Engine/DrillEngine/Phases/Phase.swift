@@ -33,7 +33,12 @@ extension CaseContext {
                 throw error
             }
             // Only in a drill: stop at a problem that no later phase can excuse, such as lost writes.
-            if let objection = Ruling.finalObjection(to: record) { throw objection }
+            if let objection = Ruling.finalObjection(to: record) {
+
+                let shown = record.mayQuoteBackup ? objection.withheld : objection
+                say("the case ends here, and its logs are saved: \(shown.explanation.facts.first ?? "")")
+                throw objection
+            }
         }
     }
 }

@@ -35,8 +35,10 @@ extension DataCoverage {
             }
             let stated = production.backupEvery?.seconds
             let limits = restores.compactMap { $0.allowedLoss(by: map) } + [stated].compactMap(\.self)
+            let foreign = cases.filter { one in !restores.contains { $0.outline.drill == one.drill } }
+                .flatMap(\.backup)
             var row = row(
-                of: part, restores: restores, limit: limits.min(),
+                of: part, restores: restores, besides: foreign, limit: limits.min(),
                 statedPause: stated)
             row.acceptance = production.acceptedGaps.first { Declarations.matches($0.data, row.data) }?.reason
             rows.append(row)
@@ -54,9 +56,13 @@ extension DataCoverage {
     }
 
     /// - Parameters:
+    ///   - foreign: The backups of the drills that restore other data.
     ///   - limit: The seconds of writes that may be lost.
     ///   - statedPause: The manifest's `backupEvery`, which stands for the schedule of a job that the lab does not start.
-    private func row(of part: LabData.Part, restores: [Restore], limit: Double?, statedPause: Double?)
+    private func row(
+        of part: LabData.Part, restores: [Restore], besides foreign: [Profile.BackupStep], limit: Double?,
+        statedPause: Double?
+    )
         -> DataTable.Row
     {
         let restore = restores.min { $0.rank < $1.rank }
@@ -65,7 +71,7 @@ extension DataCoverage {
         let missing =
             restores.contains(where: \.hasRebuilt) && part.server == nil
             ? [] : unsaved.filter { !installed.contains($0) }
-        let savers = readers.isEmpty ? sources(of: part, by: restore) : readers
+        let savers = readers.isEmpty ? sources(of: part, by: restore, besides: foreign) : readers
         let restoredIn = restore?.words ?? "no drill"
         guard !savers.isEmpty else {
             if isInstalled(part) {
@@ -125,7 +131,9 @@ extension DataCoverage {
     /// The jobs whose backups have restored a database server's data, in a trial or in a case.
     ///
     /// If a case runs several jobs, only those count that leave a copy and were not seen to save anything else.
-    private func sources(of part: LabData.Part, by restore: Restore?) -> [Int] {
+    private func sources(of part: LabData.Part, by restore: Restore?, besides foreign: [Profile.BackupStep])
+        -> [Int]
+    {
         guard part.server != nil, let restore, restore.state == .passed else {
             return restoredFrom[part.label].map { [$0] } ?? []
         }
@@ -133,8 +141,11 @@ extension DataCoverage {
             jobs.filter { $1.scheduled.isRun(by: step) }.keys.min()
         }
         let ofOthers = data.parts.flatMap { savers(of: $0).jobs }
-        return all.count == 1
-            ? all : all.filter { jobs[$0]?.places.isEmpty == false && !ofOthers.contains($0) }
+        let copying = all.filter { jobs[$0]?.places.isEmpty == false && !ofOthers.contains($0) }
+        let own = copying.filter { number in
+            !foreign.contains { jobs[number]?.scheduled.isRun(by: $0) == true }
+        }
+        return all.count == 1 ? all : own.isEmpty ? copying : own
     }
 }
 
@@ -172,8 +183,8 @@ private struct Restore {
 
     /// The sort key: by state, and then a drill of just this data before a drill of its whole machine.
     var rank: (Int, Int) { (State.allCases.firstIndex(of: state) ?? 0, outline.targets.machines.count) }
-    /// Whether the data has come back whole after the loss of its machine.
-    var hasRebuilt: Bool { state == .passed && !outline.targets.machines.isEmpty }
+    /// Whether the data has come back after the loss of its machine, but for what the case declares.
+    var hasRebuilt: Bool { [.passed, .partial].contains(state) && !outline.targets.machines.isEmpty }
 
     /// The seconds of writes that its drill may lose; nil if the case restores no backup, or its row names no time.
     func allowedLoss(by map: [RecoveryMap.Row]) -> Double? {
