@@ -1,4 +1,5 @@
 import Boundary
+import Runbooks
 
 /// Why a step failed, and at which Markdown line.
 struct StepFailure: Sendable, Equatable {
@@ -66,9 +67,7 @@ struct StepFailure: Sendable, Equatable {
                 "the block stopped before its end, because of `return`, `break` or `continue` "
                     + "outside of a function or a loop, or because of an unclosed here-document")
         case .finished(let status):
-            guard step.isStrict, status != 0, !step.expectedExits.contains(status) else {
-                return missingCommand(in: step, result, said: said)
-            }
+            guard step.isStrict, status != 0, !step.expectedExits.contains(status) else { return nil }
             let noted = StatusNote.all(in: result, file: step.file).last { $0.status == status }
             return at(noted?.line ?? step.lastLine, "the block ended with exit status \(status)").adding(
                 lastWords)
@@ -92,7 +91,9 @@ struct StepFailure: Sendable, Equatable {
     }
 
     /// Finds a command that does not exist, although the shell has gone on, as it does in a pipe or without `set -e`.
-    private static func missingCommand(in step: ShellStep, _ result: ShellStepResult, said: String)
+    ///
+    /// - Parameter block: The text as it was typed; the script of a step on a machine only sends that there.
+    static func missingCommand(in block: Block, of step: ShellStep, _ result: ShellStepResult, said: String)
         -> StepFailure?
     {
         let notFound: Int32 = 127
@@ -101,9 +102,11 @@ struct StepFailure: Sendable, Equatable {
         let named = said.split(separator: "\n").filter { $0.hasSuffix(": command not found") }
             .compactMap { $0.firstMatch(of: /: line (\d+): (.+): command not found/) }
             .compactMap { match in Int(match.1).map { (line: $0, program: match.2) } }
+        let lines = block.script.split(separator: "\n", omittingEmptySubsequences: false)
         // A line may try one program, and then another.
         let unhandled = named.first { line, program in
-            guard let text = step.text(ofLine: line), text.contains(program) else { return false }
+            guard let text = lines.dropFirst(max(0, line - block.firstLine)).first, text.contains(program)
+            else { return false }
             return !text.contains(/\|\||^\s*(if|elif|while|until|!)\s/)
         }
         let noted = StatusNote.all(in: result, file: step.file).first { $0.status == notFound }?.line

@@ -159,7 +159,10 @@ struct StepRunner {
     private func record(_ step: Step, _ task: ShellStep, _ result: ShellStepResult, turn: HumanTurn?)
         -> StepRecord
     {
-        var failure = StepFailure.of(task, result, turn: turn)
+        let said = StepFailure.said(result, turn)
+        var failure =
+            StepFailure.of(task, result, turn: turn)
+            ?? step.block.flatMap { .missingCommand(in: $0, of: task, result, said: said) }
         let notes = StatusNote.all(in: result, file: task.file)
         if let host = step.host, let local = failure {
             let line = task.isStrict ? notes.last?.line : nil
@@ -168,7 +171,6 @@ struct StepRunner {
                 facts: ["on \(host): \(local.facts[0])"] + local.facts.dropFirst())
         }
         var record = StepRecord(step, script: transcript(of: step), result, turn: turn, failure: failure)
-        let said = StepFailure.said(result, turn)
         record.lastError = turn == nil ? LastWords.of(said).map(values.redacted) : nil
         if let block = step.block {
             if let failure, task.isStrict {
