@@ -258,6 +258,11 @@ def lease_in_a_file(script):
     ]
 
 
+REWRITER = """        - name: rewriter
+          image: git.acme.test/acme/shop:1
+          command: [sh, -c, 'trap exit TERM; (hostname; seq 500) | gzip >/data/state; sleep 9999999 & wait']
+          volumeMounts: [{name: data, mountPath: /data}]
+"""
 LOGIN = "export PGUSER=`cat /lease/username` PGPASSWORD=`cat /lease/password`"
 
 CHANGES = {
@@ -266,8 +271,10 @@ CHANGES = {
         f"printf '#!/bin/sh\\n{LOGIN}\\nexec /bin/psql \"$@\"\\n' >/tmp/psql; chmod +x /tmp/psql; export PATH=/tmp:/bin"
     ),
     # Each new pod writes the same data with other bytes, and a reboot does not.
-    "rewrites-state": [shop_starts_with("(hostname; seq 500) | gzip >/documents/state; exec /start")],
-    "ok-variable": [(SHOP + "app.yaml", "          env:\n", "          env:\n            - {name: TZ, value: UTC}\n")],
+    "rewrites-state": [(LINKS + "app.yaml", "      volumes:", REWRITER + "      volumes:")],
+    "ok-variable": [
+        (LINKS + "app.yaml", "          envFrom:", "          env: [{name: TZ, value: UTC}]\n          envFrom:")
+    ],
     # A base with a third app, which waits for the shop at its start, and has a job that asks the links.
     "board": [*app("board", text=BOARD), ("board/job.yaml", None, COUNT), ("board/settings.yaml", None, SETTINGS)],
     "renamed-variable": [(f"{SHOP}app.yaml", "name: SMTP_PASSWORD", "name: MAIL_PASSWORD")],

@@ -163,7 +163,7 @@ extension LabSurvey.Item {
     package var path: String { about["path"] ?? name }
 
     /// For the volume of a claim, the claim's name as `NAMESPACE/NAME`; otherwise nil.
-    package var claim: String? {
+    var claim: String? {
         name.hasPrefix("of claim ") ? String(name.dropFirst("of claim ".count)) : nil
     }
 

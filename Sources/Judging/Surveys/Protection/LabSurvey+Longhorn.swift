@@ -8,10 +8,14 @@ extension LabSurvey {
         return Dictionary(volumes.map { (String($0.name.dropFirst(prefix.count)), $0) }) { first, _ in first }
     }
 
-    /// The claims whose volumes outlive any one machine in production.
-    package var replicatedClaims: Set<String> {
-        let byClass = items(.claim).filter { $0.about["class"]?.contains("longhorn") == true }
-        return Set(longhornVolumes.keys).union(byClass.map(\.name))
+    /// The claims whose volumes outlive any one machine in production, each with its folder in the lab.
+    package var foldersOfReplicatedClaims: [(claim: String, folder: String)] {
+        let claims = items(.claim).filter { $0.about["class"]?.contains("longhorn") == true }
+        let mounted = items(.volume)
+        return claims.compactMap { claim in
+            let folder = mounted.first { $0.claim == claim.name }?.path ?? claim.about["path", default: ""]
+            return folder.hasPrefix("/") ? (claim.name, folder) : nil
+        }
     }
 
     /// The volumes of Longhorn that are set to fewer replicas than in an earlier survey of a change.

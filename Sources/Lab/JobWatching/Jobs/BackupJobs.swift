@@ -105,16 +105,14 @@ package struct BackupJobs {
         newCopies = copies.values.reduce(into: [:]) { $0.merge($1) { $0.union($1) } }
         let withBackups = LabData(
             in: survey, newBackups: newCopies)
-        let replicated = survey.replicatedClaims
-        let volumes = survey.items(.volume).filter { $0.claim.map(replicated.contains) == true }
+        let replicated = survey.foldersOfReplicatedClaims
         for (number, own) in copies {
             jobs[number]?.copies = own
-            let used = volumes.filter { volume in
-                own[volume.place, default: []].contains {
-                    $0.isAt(volume.path) && !withBackups.isLiveData($0, on: volume.place)
-                }
+            let backups = own.flatMap { machine, paths in
+                paths.filter { !withBackups.isLiveData($0, on: machine) }
             }
-            jobs[number]?.replicatedClaims = Set(used.compactMap(\.claim))
+            let used = replicated.filter { _, folder in backups.contains { $0.isAt(folder) } }
+            jobs[number]?.replicatedClaims = Set(used.map(\.claim))
             jobs[number]?.places += own.filter { machine, paths in
                 !paths.allSatisfy { withBackups.isLiveData($0, on: machine) }
             }.keys.sorted()

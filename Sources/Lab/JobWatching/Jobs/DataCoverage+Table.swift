@@ -18,6 +18,7 @@ extension DataCoverage {
         let production = profile.manifest.production
         var rows = [DataTable.Row]()
         var unused = [String]()
+        var standIns = [String]()
         for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
             if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
             if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }
@@ -40,6 +41,11 @@ extension DataCoverage {
             var row = row(
                 of: part, restores: restores, besides: foreign, limit: limits.min(),
                 statedPause: stated)
+            // Production's Vault runs in another way than a built-in base's, and so may its backup.
+            if row.gap == .notKnown, part.server?.place == "vault", profile.manifest.base != nil {
+                standIns.append(row.data)
+                continue
+            }
             row.acceptance = production.acceptedGaps.first { Declarations.matches($0.data, row.data) }?.reason
             rows.append(row)
         }
@@ -49,6 +55,7 @@ extension DataCoverage {
         let lists = [
             ("These folders have files too, but no service was seen to use them", unused),
             ("These databases are empty in the lab, so it is not known what saves them", data.emptyDatabases),
+            ("The lab has only a stand-in for these, so check their backups yourself", standIns),
             ("These entries of `acceptedGaps` match no gap, so remove them", needless),
         ].filter { !$1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))." }
         return DataTable(
