@@ -39,7 +39,9 @@ package struct BackupGap: Codable, Sendable, Equatable {
 extension LabSurvey {
     fileprivate func hasContent(in part: LabData.Part) -> Bool {
         let tables = items.filter { $0.parentID == part.label && $0.isTableOfTheUser }
-        guard part.database == nil, tables.isEmpty else { return tables.contains { $0.count != 0 } }
+        guard part.database == nil, tables.isEmpty else {
+            return tables.contains { $0.count != 0 && !$0.isTableOfMigrations }
+        }
         return LabData(in: self).parts.contains { $0.label == part.label }
     }
 }
