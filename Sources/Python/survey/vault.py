@@ -70,7 +70,9 @@ class Vault:
     def ask(self, method: str, path: str, key: str = "data", empty: tuple[int, ...] = (404,), **given: str) -> Json:
         """One key of an answer. `empty` has the statuses that mean that there is nothing."""
         url = f"/v1/{urllib.parse.quote(path)}" + "?help=1" * (key == "openapi")
-        self.connection.request(method, url, json.dumps(given) if given else None, headers={"X-Vault-Token": self.token})
+        self.connection.request(
+            method, url, json.dumps(given) if given else None, headers={"X-Vault-Token": self.token}
+        )
         response = self.connection.getresponse()
         body = response.read()
         if response.status not in (200, 204, *empty):
