@@ -116,16 +116,16 @@ def test_the_drill_passes_although_the_dump_lacks_the_table_of_the_store(empty):
     assert empty.cases()["last night"]["result"] == "passed"
 
 
-def test_a_dump_that_is_cut_before_its_rows_fails_the_drill_and_proves_no_change(empty, tmp_path):
+def test_a_dump_that_is_cut_before_a_table_fails_the_drill_and_proves_no_change(empty, tmp_path):
     whole = gzip.decompress((tmp_path / "books-1.sql.gz").read_bytes()).decode()
-    (tmp_path / "books-2.sql.gz").write_bytes(gzip.compress(whole.partition("copy customers")[0].encode()))
-    # Without its last command, no step notices that.
-    empty.edit("RECOVERY.md", SECTION[SECTION.index("ssh office\n") :], "```\n")
+    (tmp_path / "books-2.sql.gz").write_bytes(gzip.compress(whole.partition("copy invoices")[0].encode(), 1))
+    # The sample rows show that this table is in use. Neither `expect` nor a step of the section reads it.
+    shutil.copy(LAB / "migrations/001.sql", empty.folder / "migrations")
     empty.commit()
     empty.drillctl("run", "RealBackup")
-    assert re.match("failed: .*office: database books is empty", empty.cases()["last night"].said)
+    assert re.match("failed: .*invoices has no rows", empty.cases()["last night"].said)
     office_changes.make("new-column", empty)
-    assert re.match("unproven: .*office: database books is empty", after_restore(empty).said)
+    assert re.match("unproven: .*invoices has no rows", after_restore(empty).said)
 
 
 def test_a_failed_restore_proves_nothing(empty, tmp_path):
