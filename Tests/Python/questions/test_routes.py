@@ -128,9 +128,9 @@ def lost_guards(proxy):
 
 
 def differences(proxy):
-    """The ways that fail otherwise than by a lost guard; a warning has a question mark."""
+    """The ways that fail otherwise than by a lost guard; one that is only listed has a question mark."""
     found = (line.split(" ", 1) for line in compared(proxy) if not LOST_GUARDS.fullmatch(line))
-    return [sentence + "?" * (weight == "warning") for weight, sentence in found]
+    return [sentence + "?" * (weight == "listed") for weight, sentence in found]
 
 
 HARMFUL = {
