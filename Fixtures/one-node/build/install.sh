@@ -6,7 +6,7 @@ cd "$(dirname "$0")"
 
 for node; do
     tar --create --owner=0 --group=0 --mode=go=rX --transform='s,^gitops/,opt/&,' \
-        --directory=files . --directory=/base gitops/{__init__,kube,provisioner,volumes}.py |
+        --directory=files . --directory=/base gitops/{__init__,coredns,kube,provisioner,volumes}.py |
         ssh "$node" 'sudo tar --extract --directory=/ --no-overwrite-dir && sudo systemctl enable provisioner'
 done
 
@@ -22,7 +22,8 @@ END
 ssh pi1 sudo install --mode=600 /dev/stdin /etc/gitops/kubeconfig </safe/kubeconfig
 ssh pi1 sudo bash -eu <<'END'
 useradd --create-home --home-dir /srv/git --password '*' git
-install -d /srv/git/.ssh
+install -d /srv/git/.ssh /etc/coredns /etc/gitops/coredns-custom
+ln -s /etc/gitops/coredns-custom /etc/coredns/custom
 sed 's/^/restrict,command="serve-git" /' ~pi/.ssh/authorized_keys >/srv/git/.ssh/authorized_keys
 systemctl enable argocd-{redis,cmp-server,repo-server,application-controller,applicationset-controller} coredns git-http traefik \
     secrets-operator

@@ -146,10 +146,10 @@ class Kube:
         except Missing:
             pass
 
-    def watch(self, version: str, kind: str) -> Iterator[Object]:
+    def watch(self, version: str, kind: str, with_deleted: bool = False) -> Iterator[Object]:
         """Each object of a kind, and again whenever it changes."""
         self.connection.request("GET", path(version, kind) + "?watch=1&resourceVersion=0")
         for line in self.connection.getresponse():
             event = json.loads(line)
-            if event["type"] in ("ADDED", "MODIFIED"):
+            if event["type"] in ("ADDED", "MODIFIED") or with_deleted and event["type"] == "DELETED":
                 yield event["object"]

@@ -1,4 +1,4 @@
-"""Stands in for k3s's local-path provisioner and ServiceLB, which neither Debian nor conda-forge has.
+"""Stands in for k3s's storage, its ServiceLB and the mount of `coredns-custom`.
 
 It runs on pi1. After any error it ends, and systemd starts it again.
 """
@@ -9,7 +9,7 @@ import threading
 import traceback
 from collections.abc import Callable
 
-from . import volumes
+from . import coredns, volumes
 from .kube import NODE, Kube, Object, dig, path_of
 
 NODE_PORTS = {22, 80, 443, 6443, 8200, 10250, 18080, 18200}
@@ -38,17 +38,25 @@ def provide_address(service: Object) -> None:
     kube.patch(service, {"status": {"loadBalancer": {"ingress": [{"ip": address}]}}}, "/status")
 
 
-def serve(kind: tuple[str, str], handle: Callable[[Object], None]) -> None:
+def serve(kind: tuple[str, str], handle: Callable[[Object], None], with_deleted: bool = False) -> None:
     try:
         while True:
-            for item in Kube(timeout=None).watch(*kind):
+            for item in Kube(timeout=None).watch(*kind, with_deleted):
                 handle(item)
     except Exception:
         traceback.print_exc()
         os._exit(1)
 
 
+def provide_dns(config_map: Object) -> None:
+    if path_of(config_map) == path_of(coredns.CUSTOM):
+        coredns.reconcile(Kube())
+
+
 def main() -> None:
+    # The ConfigMap may have been deleted meanwhile.
+    coredns.reconcile(Kube())
+    threading.Thread(target=serve, args=(("v1", "ConfigMap"), provide_dns, True), daemon=True).start()
     changed = threading.Event()
     threading.Thread(target=serve, args=(("v1", "Service"), provide_address), daemon=True).start()
     for kind in (volumes.CLAIM, volumes.VOLUME, volumes.CLASS):

@@ -74,7 +74,8 @@ package struct GitOps: Sendable {
             ]
         return Dictionary(
             uniqueKeysWithValues: fixtures.map { ($0, "\(BuiltInBase.fixtures)/\($0)") }
-                + ["kube.py", "provisioner.py", "volumes.py"].map { ($0, "\(programs)/\($0)") })
+                + ["coredns.py", "kube.py", "provisioner.py", "volumes.py"].map { ($0, "\(programs)/\($0)") }
+        )
     }
 
     package var settings: GitOpsSettings
