@@ -4,11 +4,14 @@ import Basics
 package struct Dockerfiles: Sendable {
     /// As `~/lab` has them, without those in hidden folders such as `.devcontainer`.
     package let paths: [String]
+    /// All files of the repositories.
+    package let files: [String]
     /// The names of each repository, by its folder in `~/lab`.
     private let names: [String: [String]]
 
     /// - Parameter repositories: The folder in `~/lab` of each repository, by a URL or a path that ends with its name.
     package init(among all: [String], repositories: [String: String]) {
+        files = all
         paths = all.filter {
             $0.fileName.contains(/^(\w[\w.-]*\.)?(Docker|Container)file(\.[\w-]+)?$/)
                 && !$0.hasSuffix("ignore")
@@ -22,21 +25,17 @@ package struct Dockerfiles: Sendable {
 
     /// Those that have the image's name, or lie in a folder or a repository that has it.
     package func candidates(for image: ImageName) -> [String] {
-        let name = image.repository.fileName
-        return paths.filter { path in
-            let folders = path.parent.upwards.filter { Self.repository(of: $0) == Self.repository(of: path) }
-            return path.fileName.split(separator: ".").contains(name[...])
-                || folders.contains { isCalled(name, $0) }
+        paths.filter {
+            $0.fileName.split(separator: ".").contains(image.repository.fileName[...])
+                || home(of: image, above: $0) != nil
         }
     }
 
-    /// The folder from which an image is built; nil unless it has the image's name and the only candidate.
-    package func context(of image: ImageName) -> String? {
-        let all = candidates(for: image)
-        guard all.count == 1, ProfileManifest.ImageEntry.usualFiles.contains(all[0].fileName) else {
-            return nil
+    /// The nearest folder above a file, in the same repository, that has the image's name.
+    package func home(of image: ImageName, above path: String) -> String? {
+        path.parent.upwards.first {
+            Self.repository(of: $0) == Self.repository(of: path) && isCalled(image.repository.fileName, $0)
         }
-        return isCalled(image.repository.fileName, all[0].parent) ? all[0].parent : nil
     }
 
     /// Those in the nearest folder above a file that has any.
@@ -52,7 +51,7 @@ package struct Dockerfiles: Sendable {
     }
 
     /// The folder of the clone that has a path; empty for the project's own.
-    private static func repository(of path: String) -> Substring {
+    package static func repository(of path: String) -> Substring {
         path.prefixMatch(of: /clones(\/[^\/]+)?/)?.0 ?? ""
     }
 }

@@ -42,10 +42,12 @@ package enum HostSet: String, CaseIterable, Sendable {
         }
     }
 
-    /// The smallest set that contains a host, not counting `apt`, which differs from computer to computer.
+    /// The smallest set that contains a host; of `apt`, only the hosts count that it has on each computer.
     package init?(having host: String) {
         let found = Self.allCases.filter { set in
-            set != .apt && set.hosts.contains { ProfileManifest.DownloadsEntry.matches($0, host) }
+            (set == .apt ? Self.debian : set.hosts).contains {
+                ProfileManifest.DownloadsEntry.matches($0, host)
+            }
         }
         guard let smallest = found.min(by: { $0.hosts.count < $1.hosts.count }) else { return nil }
         self = smallest

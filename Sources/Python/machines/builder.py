@@ -16,17 +16,36 @@ import machine
 READ_ONLY, REMOUNT = 1, 32
 #: The flags of statvfs(3) that a remount must repeat, with their values for mount(2).
 KEPT = {os.ST_NOSUID: machine.NO_SUID, os.ST_NODEV: machine.NO_DEV, os.ST_NOEXEC: machine.NO_EXEC}
-#: The descriptor of the archive, which no step gets.
-ARCHIVE = 9
+#: The descriptors of the log and of the archive, which no step gets.
+LOG, ARCHIVE = 8, 9
+#: The time of all files, so that an image depends only on its content. gzip and zip refuse the year 1970.
+TIME = 946684800
 
+#: Builds the recipes in their order. Each gets the ids of the earlier ones' images, as BuildPlan.swift says.
 SCRIPT = f"""
-name=$1; shift
-buildah rm --all >/dev/null
-# A fixed time makes the image depend only on its content.
-buildah build --layers --timestamp=0 --identity-label=false --format=docker --isolation=chroot --network=host \\
-    --pull=missing --retry=1 --iidfile=/tmp/id "$@" 2>&1 {ARCHIVE}>&-
-buildah push --quiet "$(cat /tmp/id)" "docker-archive:/var/tmp/image.tar:$name" 2>&1
-cat /var/tmp/image.tar >&{ARCHIVE}
+name=$1 target=$2; shift 2
+build() {{
+    buildah rm --all >/dev/null
+    recipes=(/recipes/*)
+    last=$((${{#recipes[@]}} - 1))
+    : >/tmp/ids.sed
+    for index in $(seq 0 $last); do
+        echo "RECIPE $index"
+        sed --file=/tmp/ids.sed /recipes/$index >/tmp/Dockerfile
+        buildah build --layers --timestamp={TIME} --identity-label=false --format=docker --isolation=chroot \\
+            --network=host --pull=missing --retry=1 --iidfile=/tmp/id --file=/tmp/Dockerfile \\
+            --target="$([ $index != $last ] || echo "$target")" "$@" {ARCHIVE}>&-
+        id=$(cut -d: -f2 /tmp/id)
+        echo "s|sandbox.invalid/recipe-$index-id|$id|g" >>/tmp/ids.sed
+    done
+    buildah push --quiet "$id" "docker-archive:/var/tmp/image.tar:$name"
+    cat /var/tmp/image.tar >&{ARCHIVE}
+}}
+set -o pipefail
+build "$@" 2>&1 {LOG}>&- | while IFS= read -r line || [ "$line" ]; do
+    printf '%s\\n' "$line"
+    printf '%s\\n' "$line" >&{LOG}
+done
 """
 
 
@@ -38,7 +57,9 @@ class Build(TypedDict):
     layers: str  # kept from one build to the next
     scratch: str
     archive: str
+    log: str  # has the output while the build runs
     name: str
+    target: str  # empty for the last stage
     options: list[str]
 
 
@@ -80,11 +101,12 @@ def build(spec: Build) -> NoReturn:
             machine.mount_new("tmpfs", folder)
         machine.enter_root()
         variables = {"PATH": "/opt/buildah/bin:/usr/bin", "HOME": "/tmp", "TMPDIR": "/var/tmp"}
-        machine.execute(["bash", "-ec", SCRIPT, "build", spec["name"], *spec["options"]], variables)
+        machine.execute(["bash", "-ec", SCRIPT, "build", spec["name"], spec["target"], *spec["options"]], variables)
 
     # Buildah's own locks name processes, and each build has its own.
     fcntl.flock(os.open(f"{spec['layers']}.lock", os.O_CREAT | os.O_RDWR, 0o600), fcntl.LOCK_EX)
-    os.dup2(os.open(spec["archive"], os.O_CREAT | os.O_WRONLY | os.O_TRUNC, 0o600), ARCHIVE)
+    for descriptor, path in {LOG: spec["log"], ARCHIVE: spec["archive"]}.items():
+        os.dup2(os.open(path, os.O_CREAT | os.O_WRONLY | os.O_TRUNC, 0o600), descriptor)
     machine.unshare(machine.NEW_MOUNT)
     machine.mount("", "/", flags=machine.RECURSIVE | machine.PRIVATE)
     machine.mount_new("tmpfs", spec["root"], options="mode=755")

@@ -102,7 +102,7 @@ def note(log, line):
 
 
 class Upstream(BaseHTTPRequestHandler):
-    """Serves the chart, and each image under any tag."""
+    """Serves the chart, and each image under any tag. The image `limited` has reached a limit of pulls."""
 
     def do_GET(self):
         note("requests", self.path)
@@ -110,6 +110,10 @@ class Upstream(BaseHTTPRequestHandler):
             self.send_response(200)
             return self.end_headers()
         *_, image, kind, name = f"//{self.path}".split("/")
+        if image == "limited":
+            self.send_response(429)
+            self.send_header("Retry-After", "0")
+            return self.end_headers()
         is_manifest = kind == "manifests"
         body = self.server.files.get(image if is_manifest and ":" not in name else name)
         if body is None:

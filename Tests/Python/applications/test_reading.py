@@ -167,3 +167,9 @@ def test_values_do_not_add_a_tag_that_no_pod_uses(read):
     web = workload("web", image="registry.example.org/web:1")
     found = read({"web.yaml": [application("web", path="web", helm=helm)], "web/all.yaml": [ingress, web]})
     assert found["ownImages"] == ["registry.example.org/web:1"]
+
+
+def test_a_public_image_is_the_users_own_only_under_the_name_of_his_repository(read):
+    workloads = [workload(owner, image=f"ghcr.io/{owner}/lab:1") for owner in ("someone", "other")]
+    found = read({"web.yaml": [application("web", path="web")], "web/all.yaml": workloads})
+    assert (found["publishedImages"], found["ownImages"]) == (["ghcr.io/someone/lab:1"], [])

@@ -11,7 +11,7 @@ import Testing
 @testable import ProjectSetup
 @testable import Provisioning
 
-/// The key `images`: what `init` writes there, what a build gets, and what its failure says.
+/// The key `images`: what `init` writes there, and what a build gets.
 struct ImagesTests {
     private func draft(_ paths: [String], images: [String] = ["git.acme.test/acme/shop:1"], text: String = "")
         -> ImagesDraft
@@ -26,20 +26,63 @@ struct ImagesTests {
 
     @Test(arguments: [
         (["clones/store/Dockerfile", "clones/store/.devcontainer/Dockerfile", "Dockerfile"], "clones/store"),
+        (
+            ["clones/store/Dockerfile", "clones/store/Dockerfile.alpine", "clones/store/tests/Dockerfile"],
+            "clones/store"
+        ),
         (["apps/shop/Containerfile", "apps/mail/Containerfile"], "apps/shop"),
     ])
-    func `the only Dockerfile in a place of the image's name builds it`(paths: [String], context: String) {
+    func `the usual Dockerfile in a place of the image's name builds it`(paths: [String], context: String) {
         #expect(draft(paths).manifest.last == "  git.acme.test/acme/shop: \(context)")
         #expect(draft(paths).questions.isEmpty)
     }
 
     @Test(arguments: [
-        ["clones/store/Dockerfile", "clones/store/Dockerfile.alpine"], ["clones/store/docker/Dockerfile"],
-        ["shop.Dockerfile"], ["Dockerfile"], ["shop/Dockerfile", "clones/store/Dockerfile"],
+        ["clones/store/a/Dockerfile", "clones/store/b/Dockerfile"], ["shop.Dockerfile"], ["Dockerfile"],
+        ["shop/Dockerfile", "clones/store/Dockerfile"], ["shop/Dockerfile", "shop/Dockerfile.slim"],
     ])
     func `any other match is a question`(paths: [String]) {
-        #expect(draft(paths).manifest.isEmpty)
-        #expect(draft(paths).questions.first?.contains("file: \(paths[0])}") == true)
+        let draft = draft(paths, images: ["git.acme.test/acme/shop:1-slim"])
+        #expect(draft.manifest.isEmpty)
+        #expect(draft.questions.first?.contains("whether \(paths[0]) ") == true)
+    }
+
+    @Test func `the Dockerfile of another image is not taken`() {
+        let names = ["git.acme.test/acme/shop:1", "git.acme.test/acme/mail:1"]
+        let draft = draft(["clones/store/mail/Dockerfile"], images: names)
+        #expect(draft.manifest.dropFirst(2) == ["  git.acme.test/acme/mail: clones/store/mail"])
+    }
+
+    @Test(arguments: [
+        ("COPY requirements.txt /tmp\nCOPY . /app", "clones/store"), ("COPY . /app", "clones/store"),
+        ("COPY [\"start.sh\", \"/\"]\nCOPY --from=a requirements.txt /", "clones/store/docker"),
+        ("COPY package*.json dist ./", "clones/store/web"),
+        ("RUN --mount=source=start.sh,target=/s /s", "clones/store/docker"),
+    ])
+    func `the context is the folder that has the sources`(steps: String, context: String) {
+        let paths = ["docker/Dockerfile", "docker/start.sh", "requirements.txt", "web/package.json"]
+        let line = draft(paths.map { "clones/store/\($0)" }, text: "FROM a\n\(steps)\n").manifest.last
+        let value =
+            context.hasSuffix("docker")
+            ? context : "{context: \(context), file: clones/store/docker/Dockerfile}"
+        #expect(line == "  git.acme.test/acme/shop: \(value)")
+    }
+
+    @Test(arguments: [
+        (
+            "RUN apt-get update && \\\n  python -m pip install .",
+            ["deb.debian.org", "files.pythonhosted.org", "pypi.org"]
+        ),
+        ("RUN <<END\nset -e\n/usr/bin/npm ci\nEND", ["registry.npmjs.org"]),
+        ("RUN rm -r /root/.cache/pip x\n# RUN apk add x\nLABEL a=https://a.test/", []),
+        (
+            "RUN curl https://get.a.test/x http://localhost/\nADD https://b.test/x /",
+            ["b.test", "get.a.test"]
+        ),
+        ("RUN go test\nFROM a\nRUN apk add x", ["dl-cdn.alpinelinux.org"]),
+    ])
+    func `the downloads are those of the steps that run`(steps: String, hosts: [String]) {
+        #expect(draft(["shop/Dockerfile"], text: "FROM a\n\(steps)\n").packageHosts == hosts)
     }
 
     @Test func `one source is not taken for two tags`() {
@@ -49,8 +92,18 @@ struct ImagesTests {
 
     @Test func `the registries are those of images, and not of stages`() {
         let text =
-            "FROM --platform=$P rust:1 AS Build\r\nfrom ghcr.io/a/b@sha256:12\nFROM build\nFROM scratch\nFROM $BASE\n"
-        #expect(draft(["shop/Dockerfile"], text: text).registries == ["docker.io", "ghcr.io"])
+            "ARG R=quay.io\nFROM --platform=$P rust:1 AS Build\r\nfrom ghcr.io/a/b@sha256:12\nFROM build\nFROM $R/c\n"
+            + "FROM $BASE\nFROM unused.test/a\nFROM scratch\n"
+            + (1...4).map { "COPY --from=\($0) a b\n" }.joined()
+        #expect(draft(["shop/Dockerfile"], text: text).registries == ["docker.io", "ghcr.io", "quay.io"])
+    }
+
+    @Test(arguments: [
+        (["SECRET_KEY", "password"], [64, 8]), (["access-key", "secret-key"], [8, 8]),
+        (["secret-password"], [8]),
+    ])
+    func `only a key that an app signs with gets a long stand-in`(keys: [String], lengths: [Int]) {
+        #expect(keys.map { GitOpsDraft.standIn(for: $0, among: keys).count } == lengths)
     }
 
     private func repository(images: String, with files: [String: String] = [:]) throws -> UsersRepository {
@@ -122,21 +175,5 @@ struct ImagesTests {
         #expect((idle == nil) == needsLab)
         // Production may get a test in a way that the lab does not know.
         #expect(idle?.allSatisfy { ($0.reason != nil) == file.hasPrefix("tests/") } != false)
-    }
-
-    @Test(arguments: [
-        ("[1/2] STEP 2/3: RUN make", 3), ("[2/2] STEP 2/4: RUN make", 7),
-        ("[2/2] STEP 3/4: RUN make     install", 8),
-        ("[2/2] STEP 1/4: FROM debian:12", 6),
-    ])
-    func `a failed step is found in its stage`(step: String, line: Int) {
-        let dockerfile =
-            "ARG V=12\nFROM gcc AS build\nRUN make\n\n# RUN make\nFROM debian:$V\nrun make\nRUN make \\\n    install\n"
-        let output =
-            "\(step)\nno rule\nsubprocess exited with status 2\nError: building at STEP \"RUN make\": exit status 2\n"
-        let failure = BuildFailure(
-            of: "shop", file: "Dockerfile", dockerfile: dockerfile, output: output, log: "", downloads: [])
-        #expect(failure.explanation.facts[1].hasPrefix("Dockerfile:\(line): "))
-        #expect(failure.explanation.facts.suffix(2) == ["no rule", "exit status 2"])
     }
 }

@@ -37,6 +37,8 @@ struct ApplicationsReading: Decodable {
     private(set) var hosts: [String]
     /// The images in production's own registry.
     let ownImages: [String]
+    /// The images in other registries that have the owner and the name of one of the repositories.
+    let publishedImages: [String]
     /// The keys of each Secret, and of each path in Vault.
     let secrets: [String: [String]]
     let inVault: [String: [String]]

@@ -28,7 +28,7 @@ struct GitOpsDraft {
     private var archived: [String] { reading.ownImages.filter { !images.builds($0) } }
 
     private var downloadHosts: [String] {
-        (reading.hosts + images.registries.filter { !isProductions($0) }).distinct
+        (reading.hosts + (images.registries + images.packageHosts).filter { !isProductions($0) }).distinct
     }
 
     private func isProductions(_ registry: String) -> Bool {
@@ -89,7 +89,8 @@ struct GitOpsDraft {
     var standIns: String {
         func values(_ keys: [String: [String]]) -> String {
             keys.sorted { $0.key < $1.key }.map { place, keys in
-                let pairs = keys.map { "\(YAMLText.quoted($0)): stand-in" }.joined(separator: ", ")
+                let pairs = keys.map { "\(YAMLText.quoted($0)): \(Self.standIn(for: $0, among: keys))" }
+                    .joined(separator: ", ")
                 return "\n  \(YAMLText.quoted(place)): {\(pairs)}"
             }.joined()
         }
@@ -175,6 +176,14 @@ struct GitOpsDraft {
             ["to draft drills, run `drillctl up`, and then `drillctl init` again"],
         ]
         return NewProject.Result(choices: choices.flatMap(\.self), notes: notes.flatMap(\.self))
+    }
+
+    /// An app may refuse to sign with a short key. Passwords and the keys of a bucket must be those of the lab's servers.
+    static func standIn(for key: String, among keys: [String]) -> String {
+        let signs = key.contains(/(?i)secret/) && !key.contains(/(?i)pass/)
+        let isOfBucket = keys.contains { $0.contains(/(?i)access.?key|key.?id/) }
+        return signs && !isOfBucket
+            ? "stand-in-for-a-key-that-has-to-be-as-long-as-64-characters-01234" : "stand-in"
     }
 
     private static func mapping(_ key: String, _ lines: [String]) -> [String] {

@@ -88,7 +88,7 @@ extension NewProject {
         }
         let dockerfiles = Dockerfiles(
             among: hostPaths.keys.sorted(), repositories: reading.repositories.mapValues(place))
-        return ImagesDraft(of: reading.ownImages, among: dockerfiles) {
+        return ImagesDraft(of: reading.ownImages + reading.publishedImages, among: dockerfiles) {
             hostPaths[$0].flatMap(HostFiles.text)
         }
     }

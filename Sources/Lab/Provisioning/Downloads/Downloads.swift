@@ -92,9 +92,9 @@ package struct Downloads {
         if proxy != nil { try seen.record.save(in: sandbox) }
     }
 
-    /// Allows the downloads at a site without machines while `work` runs; also returns a sentence for each that it has not got.
+    /// Allows the downloads at a site without machines while `work` runs; also returns those that it has not got.
     func offer<Value>(at site: Site, to work: () async throws -> Value) async throws -> (
-        Value, unreached: [String]
+        Value, missed: [MissedDownload]
     ) {
         let network = SandboxNetwork(at: site)
         try await network.resolve(names)
@@ -102,10 +102,9 @@ package struct Downloads {
         let result: Result<Value, any Error>
         do { result = .success(try await work()) } catch { result = .failure(error) }
         await network.stop()
+        await network.resolver?.stop()
         let seen = await log(of: proxy, unknownNames: network.resolver?.unknownNames ?? [])
-        return (
-            try result.get(), seen.refusals + seen.unreachable.sorted().map { "got no answer from \($0)" }
-        )
+        return (try result.get(), seen.missed)
     }
 
     /// Limits the machines' downloads to what is allowed during drills.

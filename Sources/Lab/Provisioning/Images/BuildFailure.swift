@@ -1,86 +1,53 @@
 package import Basics
-import DrillManifest
 import Foundation
 
 /// Why an image could not be built, with the line of its Dockerfile.
 package struct BuildFailure: Error, Explained, CustomStringConvertible {
-    /// Whether a download was refused or got no answer, so that the source may be right.
+    /// Whether production's build may succeed, since it has something that this one lacks.
     package let lacksDownload: Bool
     package let explanation: Explanation
 
     private static let quotedLines = 3
 
     /// - Parameters:
-    ///   - output: What Buildah and the steps have printed.
-    ///   - log: The file that has all of it.
-    ///   - downloads: One sentence for each host that the build has not reached.
-    package init(
-        of name: String, file: String, dockerfile: String, output: String, log: String, downloads: [String]
-    ) {
-        let lines = output.split(whereSeparator: \.isNewline).map { $0.trimmingCharacters(in: .whitespaces) }
-        let last = lines.lastIndex { Step($0) != nil }
-        let step = last.flatMap { Step(lines[$0]) }
-        let place = file + (step?.line(in: dockerfile).map { ":\($0)" } ?? "")
-        let said = lines.dropFirst(last.map { $0 + 1 } ?? 0).filter {
-            !$0.isEmpty && !$0.contains(Self.noise)
-        }
-        // Buildah's own last line repeats the step.
-        let own = said.map {
-            $0.replacing(/^Error: (building at STEP ".*": )?(while running runtime: )?/, with: "")
-        }
-        let what = step.map { "`\($0.text.shortened(to: 80))` fails" } ?? "it cannot be built"
-        lacksDownload = !downloads.isEmpty
+    ///   - log: The file that has all of the output.
+    ///   - missed: The downloads that the failed step may have needed.
+    init(of name: String, file: String, output: BuildOutput, log: String, missed: [MissedDownload]) {
+        let place = file + (output.step.map { ":\($0.line)" } ?? "")
+        let what = output.step.map { "`\($0.summary)` fails" } ?? "it cannot be built"
+        let said = output.lines.suffix(Self.quotedLines + 1)
+        let remedy = missed.isEmpty ? Self.remedy(for: output) : "Let the build reach that host"
+        lacksDownload = remedy != nil
         // A long reason loses its last facts, and Buildah's error about a host must not push out the advice on that host.
-        let quoted = own.suffix(Self.quotedLines + 1).map { downloads.isEmpty ? $0 : $0.shortened(to: 120) }
         explanation = Explanation(
-            ["the image \(name) does not build", "\(place): \(what)"] + quoted
-                + downloads.suffix(Self.quotedLines).map { "the sandbox \($0)" },
-            next:
-                "\(lacksDownload ? "Let the build reach that host" : "Correct the source"). All its output is in \(log)."
-        )
+            ["the image \(name) does not build", "\(place): \(what)"]
+                + said.map { missed.isEmpty ? $0 : $0.shortened(to: 120) }
+                + missed.suffix(Self.quotedLines).map { "the sandbox \($0.sentence)" },
+            next: "\(remedy ?? "Correct the source"). All its output is in \(log).")
     }
 
     package var description: String { explanation.sentence }
 
-    private static var noise: some RegexComponent {
-        /^(subprocess exited with status|time="|Trying to pull|Resolving ")/
-    }
-}
-
-/// A line such as `[2/2] STEP 3/5: RUN make`.
-private struct Step {
-    let stage: Int
-    let text: String
-
-    init?(_ line: String) {
-        guard let match = line.wholeMatch(of: /(?:\[(\d+)\/\d+\] )?STEP \d+(?:\/\d+)?: (.*)/) else {
-            return nil
+    /// What to do about a failure that the source may not have caused; nil if any builder would fail.
+    private static func remedy(for output: BuildOutput) -> String? {
+        let text = output.lines.suffix(200).joined(separator: "\n")
+        let archive = "build the image yourself, and give it as an archive"
+        if text.contains(/(?i)too ?many ?requests|rate limit exceeded|(error|status|code|http\S*):? E?429\b/)
+        {
+            return "A server limits its requests, so run this again later"
         }
-        stage = match.1.flatMap { Int($0) } ?? 1
-        text = String(match.2)
-    }
-
-    /// Buildah prints no line numbers, so this is the first line of its stage that begins as the step does.
-    func line(in dockerfile: String) -> Int? {
-        func squeezed(_ text: some StringProtocol) -> String {
-            text.lowercased().filter { !$0.isWhitespace && $0 != "\\" }
+        if text.contains(/(?i)no space left on device|exit status 137|signal: killed/) {
+            return "The host may lack disk space or memory, so free some and run this again"
         }
-        let lines = dockerfile.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-        let stages = lines.indices.filter {
-            lines[$0].contains(/^\s*(?i:from)\s+\S+(\s+\S+)?(\s+(?i:as)\s+\S+)?\s*$/)
-                && !lines[$0].contains(" import ")
+        if output.step?.mounts.contains(where: \.isOfSecret) == true {
+            return "The sandbox has no secret for this step. If it needs one, \(archive)"
         }
-        guard let start = stages.dropFirst(stage - 1).first else { return nil }
-        let wanted = squeezed(text)
-        // Buildah prints a FROM with its variables filled in.
-        if wanted.hasPrefix("from") { return start + 1 }
-        func agreement(at index: Int) -> Int {
-            zip(squeezed(lines[index...].prefix(20).joined()), wanted).prefix { $0 == $1 }.count
+        if text.contains(/(?i)not a git repository|dubious ownership/) {
+            return "The sandbox has only a stand-in for `.git`. If that is the cause, \(archive)"
         }
-        let end = stages.dropFirst(stage).first ?? lines.count
-        let best = (start..<end).filter { !squeezed(lines[$0]).isEmpty }.max {
-            agreement(at: $0) < agreement(at: $1)
-        }
-        return best.flatMap { agreement(at: $0) >= "run".count ? $0 + 1 : nil }
+        // Buildah lacks more than a list could name, so its own error counts only where Docker is known to agree.
+        let isCertain = output.lines.last?.contains(
+            /exit status \d+$|stat: "[^"*]*": no such file|manifest unknown|Unknown instruction|unknown user/)
+        return isCertain == true ? nil : "Buildah has stopped here. If Docker does not, \(archive)"
     }
 }

@@ -1,7 +1,6 @@
 import Basics
 import Boundary
 import DrillManifest
-import EmbeddedPython
 import Foundation
 package import Machines
 import PinnedTools
@@ -16,7 +15,6 @@ package struct ImageBuilder: Sendable {
     ///
     /// Each save in `watch` makes one, and the layers give it again quickly.
     private static let keptBytes: Int64 = 2 << 30
-    private static let longestBuild = Duration.seconds(2 * 3600)
 
     package init(cache: Cache, progress: BringUp) {
         self.cache = cache
@@ -44,9 +42,7 @@ package struct ImageBuilder: Sendable {
     private func build(_ source: ImageSource, into folder: String) async throws {
         let buildah = try await Buildah.fetch(into: cache, progress: progress)
         try await HostFiles.makeReadable(buildah)
-        var key = CacheKey()
-        key.add("image", string: "\(source.project) \(source.entry.name)")
-        let layers = try await cache.growingEntry(kind: "layers", key: key)
+        let layers = try await cache.growingEntry(kind: "layers", key: source.keyOfLayers())
         let downloads = try Downloads(of: source.manifest)
         try await Site.withoutMachines(
             for: "the build of \(source.entry.name)",
@@ -54,47 +50,32 @@ package struct ImageBuilder: Sendable {
         ) { site in
             let files = "\(site.folder)/source"
             try await source.copy(to: files)
-            let spec = try await Build(
-                root: "\(site.folder)/root",
-                shown: ["/opt/buildah": buildah, "/source": files, "/etc": settings(for: source, at: site)],
-                layers: layers.folder, scratch: "\(site.folder)/scratch",
-                archive: "\(folder)/\(OwnImage.archiveFile)",
-                name: OwnImage.nameInArchive(for: source.entry.name),
-                options: source.options(below: "/source"))
+            let plan = try source.plan(below: files)
+            let shown = try await [
+                "/opt/buildah": buildah, "/source": files, "/etc": settings(for: source, at: site),
+                "/recipes": recipes(of: plan, at: site),
+            ]
+            let build = BuildahRun(
+                of: source, plan: plan, seeing: shown, layers: layers, at: site, into: folder)
             let opened = OpenedFiles()
-            opened.watch(source.paths, in: files)
-            let (result, unreached) = try await downloads.offer(at: site) { try await run(spec, at: site) }
+            opened.watch(source.paths.filter { !source.isRecipe($0) }, in: files)
+            let failure = try await build.run(with: downloads)
             try await layers.noteSize()
-            let log = "\(layers.path)/build.log"
-            try HostFiles.write(result.text, to: log)
-            // Buildah's errors come with its output.
-            guard result.succeeded || !result.text.isEmpty else {
-                throw DrillError(
-                    "Buildah could not be started", lastSeen: result.lastWords, next: "drillctl doctor")
-            }
-            guard result.succeeded else {
-                throw BuildFailure(
-                    of: "\(source.entry.name)", file: source.entry.file, dockerfile: source.dockerfile,
-                    output: result.text, log: log, downloads: unreached)
-            }
+            if let failure { throw failure }
             let read = Set(source.paths).subtracting(opened.unopened())
             try JSONEncoder().encode(read).write(to: URL(filePath: "\(folder)/\(OwnImage.listFile)"))
         }
     }
 
-    /// What `builder.py` reads.
-    private struct Build: Encodable {
-        let root: String, shown: [String: String], layers: String, scratch: String
-        let archive: String, name: String, options: [String]
-    }
-
-    private func run(_ spec: Build, at site: Site) async throws -> CommandResult {
-        try HostFiles.write(Python.Machines.machine, to: "\(site.folder)/machine.py")
-        try HostFiles.write(Python.Machines.builder, to: "\(site.folder)/builder.py")
-        let json = try String(decoding: JSONEncoder().encode(spec), as: UTF8.self)
-        return try await site.namespace.runSupervisor(
-            ["/usr/bin/python3", "-BES", "\(site.folder)/builder.py", json], title: ["buildah", "build"],
-            deadline: Self.longestBuild, outputLimit: 64 << 20)
+    /// Writes each recipe into a file that has its index as its name, and returns their folder.
+    private func recipes(of plan: BuildPlan, at site: Site) async throws -> String {
+        let folder = "\(site.folder)/recipes"
+        try HostFiles.makePrivateFolder(folder)
+        for (index, recipe) in plan.recipes.enumerated() {
+            try HostFiles.write(recipe.text, to: "\(folder)/\(index)")
+        }
+        try await HostFiles.makeReadable(folder)
+        return folder
     }
 
     /// Writes the build's `/etc`, and returns its folder.

@@ -1,6 +1,7 @@
 import Basics
 import Boundary
 package import DrillManifest
+import EmbeddedPython
 import Evidence
 import Foundation
 import Machines
@@ -45,11 +46,16 @@ package struct ImageSource: Sendable {
     }
 
     /// Whether a file only says how the image is built.
-    package func isRecipe(_ path: String) -> Bool {
-        let lists = [".dockerignore", ".containerignore"]
-        return path == entry.file
-            || lists.contains { path == entry.file + $0 || path.relative(to: entry.context) == $0 }
+    package func isRecipe(_ path: String) -> Bool { path == entry.file || ignoreFiles.contains(path) }
+
+    /// The files that may say what the context leaves out; the first that exists counts.
+    private var ignoreFiles: [String] {
+        [entry.file, entry.context.isEmpty ? "" : "\(entry.context)/"].flatMap {
+            ["\($0).containerignore", "\($0).dockerignore"]
+        }
     }
+
+    private var ignoreFile: String? { ignoreFiles.first(where: paths.contains) }
 
     var paths: [String] { (files.ownPaths + files.pathsOfClones).filter(includes) }
 
@@ -60,18 +66,35 @@ package struct ImageSource: Sendable {
         return named.compactMap { HostFiles.text(files.hostPath(of: $0)) }
     }
 
-    var dockerfile: String { HostFiles.text(files.hostPath(of: entry.file)) ?? "" }
+    private var dockerfile: String { HostFiles.text(files.hostPath(of: entry.file)) ?? "" }
 
-    /// Buildah's options, if ``copy(to:)`` has filled the folder `top`.
+    /// How to build the files that ``copy(to:)`` has put into the folder `top`.
+    func plan(below top: String) throws -> BuildPlan {
+        BuildPlan(
+            of: String(decoding: try Data(contentsOf: URL(filePath: "\(top)/\(entry.file)")), as: UTF8.self),
+            target: entry.target, arguments: entry.arguments)
+    }
+
+    /// Buildah's options for each recipe, if ``copy(to:)`` has filled the folder `top`.
     func options(below top: String) -> [String] {
-        ["--file=\(top)/\(entry.file)"] + [entry.target].compactMap { $0.map { "--target=\($0)" } }
-            + entry.arguments.sorted(by: <).map { "--build-arg=\($0)=\($1)" } + ["\(top)/\(entry.context)"]
+        entry.arguments.sorted(by: <).map { "--build-arg=\($0)=\($1)" }
+            + [ignoreFile].compactMap { $0.map { "--ignorefile=\(top)/\($0)" } } + ["\(top)/\(entry.context)"]
+    }
+
+    /// The key of the layers, which one build leaves to the next.
+    func keyOfLayers() throws -> CacheKey {
+        var key = CacheKey()
+        try Buildah.identify(in: &key)
+        key.add("builder", string: Python.Machines.builder)
+        key.add("image", string: "\(project) \(entry.name)")
+        return key
     }
 
     func key() throws -> CacheKey {
-        var key = CacheKey()
-        try Buildah.identify(in: &key)
-        key.add("build", string: ([project, "\(entry.name)"] + options(below: "")).joined(separator: "\0"))
+        var key = try keyOfLayers()
+        let plan = BuildPlan(of: dockerfile, target: entry.target, arguments: entry.arguments)
+        key.add("recipes", string: plan.recipes.map(\.text).joined(separator: "\0"))
+        key.add("options", string: ([entry.target ?? ""] + options(below: "")).joined(separator: "\0"))
         key.add("addresses", string: "\(manifest.addressesInFiles.sorted(by: <))")
         for (place, tree) in trees { try key.add("files of /\(place)", paths: tree.paths, in: tree.folder) }
         return key
@@ -84,7 +107,16 @@ package struct ImageSource: Sendable {
         }
         try FileManager.default.createDirectory(
             atPath: "\(top)/\(entry.context)", withIntermediateDirectories: true)
+        if seesRepository { try await StandInRepository.make(in: "\(top)/\(entry.context)") }
         try await HostFiles.makeReadable(top)
+    }
+
+    /// Whether production's build would see the folder `.git`.
+    private var seesRepository: Bool {
+        let isTop = entry.context.isEmpty || files.clones.contains { $0.seed.place == entry.context }
+        let steps = Dockerfile(dockerfile, arguments: entry.arguments).instructions(for: entry.target)
+        let ignored = ignoreFile.flatMap { HostFiles.text(files.hostPath(of: $0)) } ?? ""
+        return isTop && StandInRepository.isSeen(by: steps.flatMap(\.sources), ignored: ignored)
     }
 
     private var trees: [(place: String, tree: WorkingTree)] {

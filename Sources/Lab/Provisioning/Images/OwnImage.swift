@@ -25,7 +25,7 @@ package struct OwnImage: Sendable {
         self.entry = entry
         archive = "\(entry.path)/\(Self.archiveFile)"
         nameInArchive = Self.nameInArchive(for: name)
-        version = try await ImageArchive.dockerImages(in: archive).first?.configuration ?? entry.key
+        version = try await ImageArchive.digestOfContent(of: archive) ?? entry.key
         files = try JSONDecoder().decode(
             Set<String>.self, from: Data(contentsOf: URL(filePath: "\(entry.path)/\(Self.listFile)")))
     }
@@ -76,8 +76,8 @@ extension OwnImage: Encodable {
 
 /// Reads the list of an archive, as Docker or the OCI lays it out.
 package enum ImageArchive {
-    struct DockerImage: Decodable {
-        /// The file of the image's settings, which is named after the image's id.
+    private struct DockerImage: Decodable {
+        /// The file of the image's settings.
         let configuration: String
         let names: [String]?
 
@@ -106,16 +106,36 @@ package enum ImageArchive {
         }
     }
 
-    static func dockerImages(in archive: String) async throws -> [DockerImage] {
+    /// The digest of the files and settings of an archive's first image; nil unless Docker's list has one.
+    ///
+    /// An image's id also depends on how it was built, such as on the files that a step has mounted and never read.
+    static func digestOfContent(of archive: String) async throws -> String? {
+        guard let file = try await dockerImages(in: archive).first?.configuration,
+            let image = try await JSONSerialization.jsonObject(with: extract(file, from: archive))
+                as? [String: Any]
+        else { return nil }
+        let settings = (image["config"] as? [String: Any])?.filter {
+            !["Image", "Hostname"].contains($0.key)
+        }
+        let content: [String: Any] = ["files": image["rootfs"] ?? "", "settings": settings ?? [:]]
+        return try JSONSerialization.data(withJSONObject: content, options: .sortedKeys).sha256
+    }
+
+    private static func dockerImages(in archive: String) async throws -> [DockerImage] {
         try await read([DockerImage].self, "manifest.json", in: archive) ?? []
     }
 
     private static func read<List: Decodable>(_: List.Type, _ file: String, in archive: String) async throws
         -> List?
     {
+        let data = try await extract(file, from: archive)
+        return try? JSONDecoder().decode(List.self, from: data)
+    }
+
+    private static func extract(_ file: String, from archive: String) async throws -> Data {
         let said = try await HostCommand.run(
             ["tar", "--extract", "--to-stdout", "--force-local", "--file", archive, file],
             deadline: .seconds(300))
-        return try? JSONDecoder().decode(List.self, from: Data(said.stdout))
+        return Data(said.stdout)
     }
 }

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import yaml
 
-from ..images import repository
+from ..images import full_name, repository
 from ..kube import Object, dig
 from ..objects import is_argo
 from ..project import Remote
@@ -63,6 +63,9 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
         host = re.split("[:/]", place)[0]
         return is_lan(host) or any(fnmatchcase(host, pattern) for pattern in production)
 
+    def is_published(image: str) -> bool:
+        return any(repository(full_name(image)).partition("/")[2] == remote.path for remote in repositories.used)
+
     production |= {remote.host for remote in repositories.used if not is_productions(remote.host)} - PUBLIC_FORGES
     images = {image for one in deployed for image in images_of(one)}
     upstream = {url for one in deployed for url in one.rendered.upstream.values()}
@@ -95,6 +98,7 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
         "unreachable": {address: users for address, users in addresses.items() if address not in served},
         "hosts": sorted(hosts | (COMMON_REGISTRIES if upstream else set())),
         "ownImages": sorted(filter(is_productions, images)),
+        "publishedImages": sorted(image for image in images if is_published(image) and not is_productions(image)),
         "secrets": secrets,
         "inVault": in_vault,
         "kinds": needs.kinds(deployed),

@@ -102,6 +102,12 @@ struct DownloadsTests {
         #expect(log.record.entries.map(\.host) == ["1password.test"])
     }
 
+    @Test func aptIsToldItsSetAndNotItsServiceRecord() {
+        let log = AccessLog(
+            "", unresolved: ["_http._tcp.deb.debian.org", "deb.debian.org"].map { ($0, .unlisted) })
+        #expect(log.refusals.map { $0.hasSuffix("hosts: [apt]") } == [true])
+    }
+
     @Test func theKeyDecidesTheCheckpointOnlyWhereItIs() throws {
         let without = try ProfileFixture().load().manifest
         #expect(try Downloads(of: without).configuration == nil)
