@@ -7,12 +7,12 @@ import Foundation
 import Provisioning
 
 extension ProfileChange {
-    /// The changed files, if they are only source that has left each image as it was; nil if a lab could show anything.
+    /// The changed files, if they are only files of apps that have left each image as it was; nil if a lab could show anything.
     ///
     /// When in doubt, a file needs the lab.
     var idleFiles: [Verdict.ChangeReport.UnappliedFile]? {
         guard !files.isEmpty, images.new.isEmpty, before.images.count == after.images.count,
-            files.allSatisfy(after.isSourceOfImage), ![before, after].contains(where: { $0.mayUse(files) })
+            files.allSatisfy(after.isOfApp), ![before, after].contains(where: { $0.mayUse(files) })
         else { return nil }
         let inputs = ProvisioningInputs(of: after)
         return files.map {
@@ -22,6 +22,11 @@ extension ProfileChange {
 }
 
 extension Profile {
+    /// Whether a file is in the context of a build, or anywhere in a repository that Argo CD gets besides the project.
+    fileprivate func isOfApp(_ path: String) -> Bool {
+        isSourceOfImage(path) || gitOps != nil && profileFiles.clone(having: path) != nil
+    }
+
     /// Whether the lab or a drill may read one of these files, other than inside an image.
     fileprivate func mayUse(_ files: [String]) -> Bool {
         guard let gitOps else { return !Rollout(of: files, in: self).isEmpty || namesInDrills(files) }
