@@ -61,7 +61,8 @@ struct ChangeCheckTests {
     func `a change of data, of its service or of its job asks for the drill that restores it`(
         name: String, isAsked: Bool
     ) async throws {
-        #expect(
-            try await replay(name).change?.restoringDrills.map(\.key) == (isAsked ? ["RestoreTheBooks"] : []))
+        let change = try #require(try await replay(name).change)
+        #expect(change.restoringDrills.map(\.key) == (isAsked ? ["RestoreTheBooks"] : []))
+        #expect(change.drillsOfUntouchedData == (isAsked ? nil : ["RestoreTheBooks"]))
     }
 }

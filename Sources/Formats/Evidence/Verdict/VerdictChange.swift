@@ -134,6 +134,8 @@ extension Verdict {
         package var planDigests: [String]?
         /// The drills that restore data which the change touched, each with the names of that data.
         package var restoringDrills: [String: [String]] = [:]
+        /// The drills that restore only data which the change has not touched; absent if there are none.
+        package var drillsOfUntouchedData: [String]?
         /// The base's drills that restore the touched data from real backups; absent if there are none.
         package var realBackupDrills: [String]?
         /// The databases of the base; absent if the lab has no tables, or if their names are withheld.
