@@ -84,7 +84,7 @@ git push --quiet --set-upstream origin harmless
 expect 1 'never drilled' ci
 expect 0 'next: git push$' "$drillctl" gate --run
 git push --quiet
-expect 0 '^accepted: 1 file of class ansible' ci
+expect 0 '^accepted: ' ci
 
 echo 'One more line' >>index.html
 commit 'After the run'

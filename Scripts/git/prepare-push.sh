@@ -49,6 +49,8 @@ if ! grep -qs send-evidence.sh "$hook"; then
         say "  $call"
     fi
 fi
+# After a refusal, the gate has named the next step. The hook sends the evidence with a later push.
+[ "$decision" = accepted ] || exit 0
 if git merge-base --is-ancestor "$ref" "refs/remotes/$remote/drill-evidence" 2>/dev/null; then exit 0; fi
 
 next=
@@ -61,7 +63,7 @@ if ! branch=$(git symbolic-ref --quiet HEAD); then
 fi
 pushed=refs/remotes/$remote/${branch#refs/heads/}
 # A forge repeats its check only when the pull request's own branch moves.
-if [ "$decision" = accepted ] && [ "$(git rev-parse --quiet --verify "$pushed")" = "$(git rev-parse HEAD)" ]; then
+if [ "$(git rev-parse --quiet --verify "$pushed")" = "$(git rev-parse HEAD)" ]; then
     if git commit --quiet --allow-empty --only --message 'Check again, with new evidence'; then
         say "added an empty commit, so that CI checks the change again; to undo this: git reset --soft HEAD~"
     else

@@ -31,7 +31,7 @@ def test_its_evidence_verifies_and_each_case_is_reported(name, tmp_path):
 @pytest.mark.parametrize("name", WITH_EVIDENCE)
 def test_the_gate_reads_its_branch_and_asks_for_a_verdict_of_this_version(name, tmp_path):
     said = Shop(name, tmp_path).run(f'rm -r evidence/*; ! {NEXT_DAY} "$DRILLCTL" gate --require-signature')
-    assert said.startswith("refused: 1 file of class ansible")
+    assert said.startswith("refused: a verdict is missing for ")
     assert re.search(r"since run \S+ these changed: the version of drillctl\n", said)
 
 

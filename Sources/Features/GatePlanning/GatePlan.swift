@@ -55,11 +55,12 @@ package struct GatePlan {
                 // `Apply` comes first, since it needs only the base's lab.
                 let applied = items.filter { $0.kind == .apply }
                 if !applied.isEmpty {
+                    let mayBeRelease = shortfall.isInClone && usual.profile.gitOps != nil
                     let needsMachines = try await addApply(
                         applied, in: usual, of: shortfall, mayDiffer: mayDiffer,
-                        buildsBeside: items.count > applied.count)
+                        buildsBeside: items.count > applied.count && !mayBeRelease)
                     // Its verdict will say whether anything else is needed.
-                    guard needsMachines else { continue }
+                    guard needsMachines, !mayBeRelease else { continue }
                 }
                 let others = items.filter { $0.kind != .apply }
                 let needVMs = try others.filter {

@@ -71,7 +71,8 @@ enum GateDraft {
         )
         .filter { !aside.contains($0.replacing("/**", with: "")) }.sorted()
         let lab =
-            "  - paths: &lab \(YAMLText.list(tops))\n    classes: [ansible]\n    why: what builds the lab\n"
+            "  - paths: &lab \(YAMLText.list(tops))\n    classes: [ansible]\n    why: what production is made from\n"
+            + "  - paths: [\"**/migrations/**\"]\n    classes: [postgres]\n    why: a migration\n"
             + inChangedLines.map { rule(for: $0) }.joined()
             + inWholeFile.map { rule(for: $0, more: "    wholeFile: true\n") }.joined()
         return """

@@ -51,7 +51,7 @@ def test_the_gate_applies_a_change_and_drills_it(drilled):
     drilled.run("git", "switch", "--create", "change")
     drilled.write("argocd/templates/map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: new}}\n")
     drilled.run("bash", "-ec", COMMIT)
-    assert "accepted: 1 file" in drilled.run(DRILLCTL, "gate", "--run", "--base", "main")
+    assert "accepted: " in drilled.run(DRILLCTL, "gate", "--run", "--base", "main")
     verdicts = [json.loads(file.read_text()) for file in (drilled.top / "evidence").glob("**/verdict.json")]
     results = {(verdict["drill"], verdict["result"]) for verdict in verdicts}
     # The failure is that of the empty section.

@@ -38,7 +38,7 @@ def gate(project, *options):
     project.git("clone", "--quiet", ".", clone)
     program = Path(os.environ["DRILLCTL"]).with_name("drill-gate")
     command = [program, "--repository", clone, "--base", "origin/base", "--require-signature"]
-    decision = subprocess.run(command, capture_output=True, text=True).stdout
+    decision = subprocess.run(command, capture_output=True, text=True).stdout.replace("origin/base", "base")
     assert decision and decision in printed, decision
     return decision
 

@@ -164,9 +164,9 @@ def gate(project, sql, *options):
 def test_the_gate_accepts_only_a_corrected_migration_and_git_gets_no_data(gated):
     gated.git("config", "drills.backupOutput", "true")
     printed = gate(gated, "create unique index on customers (name);")
-    assert MARKER in printed and "missing the change after RealBackup" in printed
+    assert MARKER in printed and "refused: the change after RealBackup has failed" in printed
     assert MARKER not in Path(gated.drillctl("report").strip()).read_text()
-    assert "accepted: 1 file" in gate(gated, "create index on customers (name);")
+    assert "accepted: " in gate(gated, "create index on customers (name);")
 
     gated.git("push", "origin", "HEAD")
     gated.git("rev-parse", "--verify", "origin/drill-evidence")
@@ -178,11 +178,10 @@ def test_the_gate_accepts_only_a_corrected_migration_and_git_gets_no_data(gated)
 def test_a_declared_loss_of_real_data_needs_approval(gated):
     losses = ["--may-differ=office: table customers", "--may-differ=office: table invoices"]
     printed = gate(gated, "delete from customers where id > 200;", *losses)
-    assert (
-        "refused: 1 file" in printed and "`office: table invoices` may be lost or changed after RealBackup" in printed
-    )
+    assert "refused: only your approval is missing" in printed
+    assert "`office: table invoices` may be lost or changed after RealBackup" in printed
     (digest,) = re.findall(r"--approve (\w+)", printed)
-    assert "accepted: 1 file" in gated.drillctl("gate", "--base", "base", "--approve", digest)
+    assert "accepted: " in gated.drillctl("gate", "--base", "base", "--approve", digest)
 
 
 @pytest.mark.lab(minutes=3)
@@ -194,7 +193,7 @@ def test_a_deleted_task_that_has_scheduled_the_backup_needs_approval(gated):
     play.write_text(re.sub(r" +- name: Schedule it\n.*\n", "", play.read_text()))
     gated.commit()
     printed = gated.drillctl("gate", "--run", "--base", "base")
-    assert "refused: 1 file" in printed
+    assert "refused: only your approval is missing" in printed
     assert re.findall("a job of `(.+?)` still runs", printed) == ["office: crontab /var/spool/cron/crontabs/root"]
 
 

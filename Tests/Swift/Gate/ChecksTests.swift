@@ -1,3 +1,4 @@
+import Basics
 import Evidence
 import Foundation
 import Runbooks
@@ -54,10 +55,10 @@ struct ChecksTests {
         let refused = try decide(Self.play, by: configuration, checks: [])
         #expect(refused.drills.filter { !$0.missing.isEmpty }.map(\.drill) == ["Apply", "Canary"])
         #expect(
-            NextSteps.lines(for: refused, under: configuration, digest: nil, base: "c0ffee") == [
+            Refusal.of(refused, under: configuration, for: .init(base: "c0ffee"))?.steps == [
                 "commit everything, then: drillctl apply --base c0ffee --profile cluster",
                 "commit everything, then: make drill FILTER='Canary' PROFILE=cluster",
-                "or add --run to `drillctl gate`, which does all of that",
+                "drillctl gate --run",
             ])
         let accepted = try decide(
             Self.play, by: configuration, checks: [Self.passed("Apply"), Self.passed("Canary")])
@@ -80,6 +81,28 @@ struct ChecksTests {
         #expect(
             decision.allReasons.count == 1 && decision.allReasons[0].contains(words), "\(decision.allReasons)"
         )
+    }
+
+    @Test(arguments: [
+        (
+            Verdict.Result.failed, String?("Add a backup."), "has failed: one; two",
+            "correct the change, and commit that"
+        ),
+        (.unproven, "Add old data.", "is unproven: one; two", "Add old data."),
+        (.unproven, String?.none, "is unproven: one; two", "drillctl gate --run"),
+    ])
+    func `a refusal begins with the cause of a run that did not pass, and ends with its remedy`(
+        result: Verdict.Result, advice: String?, reason: String, next: String
+    ) throws {
+        let configuration = try Self.configuration("{cluster: {vault: [Apply, Canary]}}")
+        let verdict = Self.passed("Apply") {
+            $0.result = result
+            $0.explanation = Explanation(["one", "two", "three"], next: advice)
+        }
+        let decision = try decide(Self.play, by: configuration, checks: [verdict])
+        let text = DecisionText.text(of: decision, refusal: .of(decision, under: configuration, for: .init()))
+        #expect(text.hasPrefix("refused: the change \(reason)\n") && text.hasSuffix("\nnext: \(next)\n"))
+        #expect(text.contains("Canary") == (result == .unproven))
     }
 
     @Test(arguments: [("false", 0), ("true", 0), ("[drills]", 0), ("[Apply]", 2)])
@@ -111,7 +134,7 @@ struct ChecksTests {
             Self.passed("Apply", as: ChangeCase(variant: $0))
         }
         let decision = try decide(Self.play, by: configuration, checks: [fast] + variants)
-        let advice = NextSteps.lines(for: decision, under: configuration, digest: nil, base: "c0ffee")
+        let advice = RunCommands.all(for: decision, under: configuration, base: "c0ffee")
         #expect(decision.drills.first { $0.drill == "Apply" }?.missing.isEmpty == isEnough)
         #expect(
             advice.contains { $0.hasSuffix("apply --base c0ffee --profile cluster --bad-night") } == !isEnough
@@ -192,7 +215,7 @@ struct ChecksTests {
         }
         let refused = try decide(touching)
         #expect(
-            try NextSteps.lines(for: refused, under: Self.configuration("{}"), digest: nil).first
+            try RunCommands.all(for: refused, under: Self.configuration("{}"), base: "BASE").first
                 == "commit everything, then: drillctl apply --base BASE --profile cluster --after RealBackup")
         #expect(try decide(touching, Self.passed("Apply", as: Self.onRealData)).isAccepted)
         #expect(try decide(Self.passed("Apply")).isAccepted)
@@ -285,7 +308,7 @@ struct ChecksTests {
         let warning = "The backup no longer leaves its machine."
         let decision = try decide(Self.passed("Apply") { $0.warnings = [warning] })
         #expect(decision.isAccepted)
-        #expect(DecisionText.text(of: decision, nextSteps: []).contains("warning: \(warning)"))
+        #expect(DecisionText.text(of: decision, refusal: nil).contains("warning: \(warning)"))
         #expect(JUnit.text(of: DecisionJSON(decision, base: "", head: "", nextSteps: [])).contains(warning))
     }
 
@@ -329,7 +352,7 @@ struct ChecksTests {
         let decision = try decide(
             Self.play, by: configuration, checks: [Self.passed("Apply") { $0.change = change }])
         #expect(decision.drills.map(\.drill) == usual + [other])
-        let text = DecisionText.text(of: decision, nextSteps: [])
+        let text = DecisionText.text(of: decision, refusal: nil)
         #expect(
             text.contains("since the change touches db: database shop:")
                 && text.contains("+ db: column users.email"))

@@ -16,13 +16,14 @@ struct GateDraftTests {
             "app.hcl": ("path \"kv/app\" {\n  max_ttl = 3\n}\n", [.vault]),
             "zone": ("$ORIGIN example.org.\nwww A 198.51.100.3\n", [.dns]),
             "ca.pem": ("-----BEGIN CERTIFICATE-----\nMII3\n", [.pki]),
+            "migrations/0002_period.py": ("Check.objects.update(period=3)\n", [.postgres]),
             "tasks.yml": ("- definition:\n    apiVersion: v1\n    kind: StorageClass\n- retries: 3\n", []),
         ]
         let repository = try UsersRepository()
         for (name, file) in files { try repository.write(file.text, to: "files/\(name)") }
         try await repository.initialize()
         try repository.commit()
-        try repository.shell("sed -i s/3/1/ files/*")
+        try repository.shell("find files -type f -exec sed -i s/3/1/ {} +")
         try repository.commit()
         let touches = try decision(in: repository).touches
         for (name, file) in files {
@@ -38,7 +39,7 @@ struct GateDraftTests {
         try repository.write("on: push\n", to: ".github/workflows/gate.yml")
         try repository.commit()
         let decision = try decision(in: repository)
-        #expect(decision.pathsToApprove == [".github/workflows/gate.yml"] && decision.reasons.count == 1)
+        #expect(decision.unapprovedPaths == [".github/workflows/gate.yml"] && decision.reasons.count == 1)
         #expect(decision.drills.flatMap(\.cases).flatMap(\.obstacles).map(\.remedy) == [.drill, .control])
     }
 

@@ -75,7 +75,7 @@ import Testing
         let (passed, summary) = try await run(example)
         #expect(passed)
         #expect(
-            summary.hasPrefix("## Promotion gate\n\n    accepted: 1 file of class ansible, vault\n"),
+            summary.hasPrefix("## Promotion gate\n\n    accepted: VaultSeal has passed\n"),
             "\(summary)")
     }
 

@@ -143,10 +143,10 @@ import Testing
             git switch --quiet change && touch new && rm ../key ../key.pub && \(lab.program.path) key new
             """)
         try await lab.expectGate(
-            "--run", exits: 1, saying: "refused: nothing was run",
+            "--run", exits: 1, saying: "nothing was run",
             "stands in for machines, which does not count for class ansible",
             "SCRATCH/key is not a key of .gate/keys",
             "git merge origin/main", "SCRATCH/pages has files that are not committed (new)",
-            "git -C SCRATCH/checkout switch --detach origin/main")
+            "git -C SCRATCH/checkout switch --detach origin/main", "\nnext: add a grant to .gate/policy.yml")
     }
 }

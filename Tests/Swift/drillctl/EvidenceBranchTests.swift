@@ -44,7 +44,7 @@ import Testing
         try await lab.expectCI(passes: false, saying: "never drilled")
         try lab.shop.drill()
         try await Self.push(lab)
-        try await lab.expectCI(passes: true, saying: "    accepted: 1 file of class ansible\n")
+        try await lab.expectCI(passes: true, saying: "    accepted: RedisIsDown has passed\n")
         #expect(try await lab.sh("git rev-parse change~", in: lab.server) == first)
 
         let tips = try await lab.sh("git rev-parse HEAD origin/drill-evidence")

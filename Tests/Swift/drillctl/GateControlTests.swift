@@ -53,7 +53,7 @@ import Testing
         try shop.drill(.unproven, empty: true)
         try await shop.expectAccepted()
         let run = try shop.drill(.passed, empty: true, signed: false)
-        try await shop.expectRefused("with an empty section, run \(run) passed: add a probe")
+        try await shop.expectRefused("with an empty section, run \(run) passed", "next: add a probe")
     }
 
     @Test(arguments: [

@@ -38,7 +38,8 @@ import Testing
         try await shop.expectAccepted()
         try shop.drill(.failed) { $0.cause = .ledger }
         try shop.drill()
-        try await shop.expectRefused("failed for lost data", "correct what has lost the data")
+        try await shop.expectRefused(
+            "failed for lost data", "next: correct the change, the runbook or the case")
         let run = try await shop.site.gate("--run")
         #expect(
             run.exit == 1 && run.out.contains("nothing was run") && run.out.contains("failed for lost data"))

@@ -21,7 +21,7 @@ import Testing
         let two = try await one.clone("two")
         try await one.promote()
         for (path, gate, words) in [
-            ("README.md", "drillctl gate", "accepted: 1 file"),
+            ("README.md", "drillctl gate", "accepted: RedisIsDown"),
             ("site.yml", "! drillctl gate", "files (site.yml)"),
         ] {
             try await two.edit(path)

@@ -83,7 +83,7 @@ import Testing
         #expect(ended.exit == 0 && ended.out.contains("warning: \(warning)\n"), "\(ended)")
         #expect(
             ended.out.hasPrefix(
-                "accepted: 1 file of class ansible; 1 case has also failed with these files\n"))
+                "accepted: RedisIsDown has passed; 1 case has also failed with these files\n"))
         #expect(try await shop.site.gate("--json").out.contains(#""warning" : "\#(warning)""#))
         #expect(try String(contentsOfFile: junit, encoding: .utf8).contains("<system-out>\(warning)<"))
     }
@@ -116,6 +116,6 @@ import Testing
                 "kind: Disk\n" + String(repeating: "# far away\n", count: 50) + "replicas: 3\n"
         }
         try shop.edit("roles/disk.yml", "3", to: "1")
-        try await shop.expectRefused("1 file of class ansible, storage\n")
+        try await shop.expectRefused("storage: roles/disk.yml (w)\n")
     }
 }

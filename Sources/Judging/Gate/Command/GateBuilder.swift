@@ -52,6 +52,7 @@ struct GateBuilder {
             materials: rowMaterials.materials(of:),
             profiles: try digestsForChecks(from: profileMaterials))
         gate.changedFiles = makeChangedFilesLookup()
+        gate.sectionCommands = rowMaterials.commands(of:)
         gate.controls = try makeControlJudge(reading: evidence)
         gate.badNight = try makeBadNightJudge()
         gate.profilesWithFacts = Set(manifestChecks.filter(\.value.namesProductionFacts).keys)

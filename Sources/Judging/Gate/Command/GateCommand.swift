@@ -55,8 +55,11 @@ package struct GateCommand: ParsableCommand {
     /// Creates the command; ArgumentParser requires this initializer.
     package init() {}
 
-    package func run() throws {
-        let report = decideAndPrintText()
+    package func run() throws { try run {} }
+
+    /// Decides, and calls `beforeRefusal` before it prints anything but an acceptance.
+    package func run(beforeRefusal: () -> Void) throws {
+        let report = decideAndPrintText(beforeRefusal: beforeRefusal)
         if json { print(try EvidenceJSON.text(report)) }
         if let junit { try writeJUnit(report, to: junit) }
         // The statuses 0 and 1 mean "accepted" and "refused". If the output is lost, the status is 2: "cannot tell".
@@ -82,17 +85,20 @@ package struct GateCommand: ParsableCommand {
     }
 
     /// Prints nothing on standard output if `--json` is given.
-    private func decideAndPrintText() -> DecisionJSON {
+    private func decideAndPrintText(beforeRefusal: () -> Void) -> DecisionJSON {
         do {
             let promotion = try promotion(isForRun: false)
             let changed = promotion.lab.changed
-            let nextSteps = promotion.nextSteps()
+            let refusal = promotion.refusal
             let head = try changed.repository.commit("HEAD")
+            if refusal != nil { beforeRefusal() }
             if !json {
-                print(DecisionText.text(of: promotion.decision, nextSteps: nextSteps), terminator: "")
+                print(DecisionText.text(of: promotion.decision, refusal: refusal), terminator: "")
             }
-            return DecisionJSON(promotion.decision, base: changed.base, head: head, nextSteps: nextSteps)
+            return DecisionJSON(
+                promotion.decision, base: changed.base, head: head, nextSteps: refusal?.steps ?? [])
         } catch {
+            beforeRefusal()
             Self.printError("cannot tell: \(error)")
             return DecisionJSON(cannotTell: "\(error)")
         }

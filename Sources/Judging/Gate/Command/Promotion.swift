@@ -25,8 +25,18 @@ struct Promotion {
         /// CI must later accept what these options produce. So the gate then needs a full git clone, and requires
         /// signed evidence if the project has a trusted key.
         var isForRun = false
+
+        var decidedDigests: [String] { decided?.split(separator: ",").map(String.init) ?? [] }
+
+        /// The command that asks about the same change on the user's machine.
+        var command: String {
+            let options =
+                (base.map { ["--base", $0] } ?? []) + asked.sorted().flatMap { ["--class", $0.rawValue] }
+            return (["drillctl", "gate"] + options.map(\.quotedForShell)).joined(separator: " ")
+        }
     }
 
+    let request: Request
     let lab: LabRepositories
     let applicable: ApplicableConfiguration
     /// The keys that the base trusts, which are the only keys that may approve a change.
@@ -58,7 +68,8 @@ struct Promotion {
         let gate = try builder.makeGate(reading: source)
         let (decision, outcomeApproval) = try decide(change, with: gate)
         return Promotion(
-            lab: change.lab, applicable: applicable, keysOfBase: change.keysOfBase, folders: source.folders,
+            request: request, lab: change.lab, applicable: applicable, keysOfBase: change.keysOfBase,
+            folders: source.folders,
             verdicts: gate.verdicts, fileApproval: fileApproval, outcomeApproval: outcomeApproval,
             decision: decision)
     }
@@ -75,9 +86,13 @@ struct Promotion {
         return (try approvedGate.decide(change.diff), outcomeApproval)
     }
 
-    func nextSteps() -> [String] {
-        NextSteps.lines(
-            for: decision, under: applicable.configuration, digest: missingApproval?.digest,
-            outcomeDigest: outcomeApproval?.digest, base: String(lab.changed.base.prefix(12)))
+    /// Nil if the change is accepted.
+    var refusal: Refusal? {
+        let waitsForOutcome = decision.drills.flatMap(\.cases).contains { $0.needs(anyOf: [.approval]) }
+        let call = Refusal.Call(
+            command: request.command, decided: request.decidedDigests,
+            base: String(lab.changed.base.prefix(12)),
+            digestToApprove: (missingApproval ?? (waitsForOutcome ? outcomeApproval : nil))?.digest)
+        return Refusal.of(decision, under: applicable.configuration, for: call)
     }
 }

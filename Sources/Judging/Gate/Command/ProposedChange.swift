@@ -28,10 +28,10 @@ struct ProposedChange {
             Classification.pathsToApprove(in: diff, by: base)
             + Classification.pathsToApprove(in: diff, by: head)
         let keysOfBase = try lab.project.repository.trustedKeys(at: lab.project.base)
-        let decidedDigests = request.decided?.split(separator: ",").map(String.init) ?? []
         return ProposedChange(
             lab: lab, branch: branch, diff: diff, configurationOfBase: base, configurationOfHead: head,
-            pathsToApprove: pathsToApprove, keysOfBase: keysOfBase, decidedDigests: decidedDigests, now: now)
+            pathsToApprove: pathsToApprove, keysOfBase: keysOfBase, decidedDigests: request.decidedDigests,
+            now: now)
     }
 
     /// The paths of a clone get a prefix such as `clones/webapp/`, which the gate's rules expect.

@@ -1,3 +1,4 @@
+import Basics
 import DrillManifest
 package import Evidence
 package import Foundation
@@ -24,8 +25,8 @@ package struct Shortfall {
     }
 
     package let items: [Item]
-    /// The problems that running drills cannot fix, each with advice for the user.
-    package let obstacles: [String]
+    /// The text of the refusal, if running drills cannot make the gate accept.
+    package let refusal: String?
     private let promotion: Promotion
 
     /// The commit that the change is compared with.
@@ -34,6 +35,8 @@ package struct Shortfall {
     package var project: String { promotion.lab.project.repository.path }
     /// Whether the policy refuses the verdict of a change that has got only the checks of one app.
     package var needsAllChecks: Bool { promotion.applicable.configuration.policy.badNightOfApplyMustPass }
+    /// Whether the change is in another repository than the project, such as an app's.
+    package var isInClone: Bool { !promotion.lab.isProjectChanged }
     /// Whether the project signs its evidence, which is so if it has a trusted key.
     package var isSigned: Bool { !promotion.applicable.keys.isEmpty }
 
@@ -41,10 +44,22 @@ package struct Shortfall {
         let items = promotion.decision.drills.flatMap { drill in
             drill.cases.flatMap { drillCase in missingItems(for: drillCase, of: drill, in: promotion) }
         }
-        var obstacles = decisionObstacles(in: promotion) + publishingObstacles(in: promotion, key: key)
+        var problems = missingGrants(in: promotion) + publishingProblems(in: promotion, key: key)
         // The working trees matter only if something has to run.
-        if !items.isEmpty { obstacles += try workingTreeObstacles(in: promotion) }
-        return Shortfall(items: items, obstacles: obstacles, promotion: promotion)
+        if !items.isEmpty { problems += try workingTreeProblems(in: promotion) }
+        return Shortfall(
+            items: items, refusal: refusal(in: promotion, besides: problems), promotion: promotion)
+    }
+
+    /// The gate's own objections come before the `problems` that only a run has.
+    private static func refusal(in promotion: Promotion, besides problems: [Problem]) -> String? {
+        let decision = promotion.decision
+        let ofCases = decision.drills.flatMap(\.cases).flatMap(\.obstacles).compactMap(\.problem)
+        let objections = decision.reasons + ofCases.map(\.reason)
+        guard let refusal = objections.isEmpty ? problems.first.map(Refusal.init) : promotion.refusal
+        else { return nil }
+        let reasons = objections + problems.map { "\($0.reason): \($0.next)" }
+        return DecisionText.text(of: refusal, preventingRun: reasons.distinct)
     }
 
     /// Commits the evidence folders to the evidence branch; returns whether there was something new.
@@ -102,84 +117,71 @@ package struct Shortfall {
         return drill.isApply ? .apply : .fidelityGate
     }
 
-    /// Lists the gate's objections that drilling cannot fix, such as a missing approval.
-    private static func decisionObstacles(in promotion: Promotion) -> [String] {
-        var obstacles = promotion.decision.reasons + promotion.decision.repairs
-        let ofCases = [Obstacle.Remedy.restoreControls, .correction, .productionFacts].flatMap { remedy in
-            messages(in: promotion.decision, withRemedy: remedy)
-        }
-        for message in ofCases + standInProblems(in: promotion) where !obstacles.contains(message) {
-            obstacles.append(message)
-        }
-        if let digest = promotion.missingApproval?.digest { obstacles.append(NextSteps.approve(digest)) }
-        return obstacles
-    }
-
-    /// If any grant is missing, only the missing grants are listed.
-    private static func standInProblems(in promotion: Promotion) -> [String] {
-        let missingGrants = promotion.decision.drills.flatMap { drill in
+    /// Lists the stand-ins for which the gate would reject each new verdict.
+    private static func missingGrants(in promotion: Promotion) -> [Problem] {
+        promotion.decision.drills.flatMap { drill in
             promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
-        }
-        if !missingGrants.isEmpty { return missingGrants }
-        // The gate may still object to a single case, for example because its run could reach outside hosts.
-        return messages(in: promotion.decision, withRemedy: .realComponentOrGrant)
-    }
-
-    private static func messages(in decision: Decision, withRemedy remedy: Obstacle.Remedy) -> [String] {
-        let obstacles = decision.drills.flatMap(\.cases).flatMap(\.obstacles)
-        return obstacles.filter { $0.remedy == remedy }.map(\.message)
+        }.asProblems(next: Obstacle.grantAdvice)
     }
 
     /// Lists the reasons why new evidence could not be signed and committed for CI.
-    private static func publishingObstacles(in promotion: Promotion, key: SigningKey?) -> [String] {
+    private static func publishingProblems(in promotion: Promotion, key: SigningKey?) -> [Problem] {
         let trustedKeys = promotion.applicable.keys
         // A project without trusted keys commits no evidence, so nothing can prevent a commit.
         guard !trustedKeys.isEmpty else { return [] }
-        var obstacles: [String] = []
+        var problems: [Problem] = []
         let isKeyTrusted = key.map { trustedKeys.contains($0.publicKey) } ?? false
         let needsEvidence = !promotion.decision.drills.isEmpty
         if needsEvidence, !isKeyTrusted {
             let problem = key == nil ? "missing" : "not a key of \(GateConfiguration.keysFolder)"
-            obstacles.append(
-                "\(SigningKey.standardPath()) is \(problem), so CI "
-                    + "would not accept the evidence: put a trusted key there, or name one in DRILL_KEY")
+            problems.append(
+                Problem(
+                    reason: "\(SigningKey.standardPath()) is \(problem), so CI would not accept the evidence",
+                    next: "put a trusted key there, or name one in DRILL_KEY"))
         }
         // Evidence that may contain data from a backup of production must not be committed.
-        return obstacles + promotion.folders.compactMap(\.backupOutputProblem)
+        return problems
+            + promotion.folders.compactMap(\.backupOutputProblem).asProblems(
+                next: "move that evidence away, and run the case again")
     }
 
     /// Drills use the working trees, so their verdicts count only if those match the commits that the gate judges.
-    private static func workingTreeObstacles(in promotion: Promotion) throws -> [String] {
+    private static func workingTreeProblems(in promotion: Promotion) throws -> [Problem] {
         let changed = promotion.lab.changed
-        var obstacles: [String] = []
+        var problems: [Problem] = []
         let containsBase = changed.repository.isAncestor(changed.base, of: "HEAD")
         if !containsBase {
-            obstacles.append(
-                "\(changed.baseName) has commits that the change lacks: git merge \(changed.baseName)")
+            problems.append(
+                Problem(
+                    reason: "\(changed.baseName) has commits that the change lacks",
+                    next: "git merge \(changed.baseName)"))
         }
         for member in repositoriesToDrill(in: promotion) {
             // Only one repository contains the change. All others must have their base checked out.
             let containsChange = member.repository.path == changed.repository.path
             if let problem = try checkoutProblem(of: member, mustBeAtBase: !containsChange) {
-                obstacles.append(problem)
+                problems.append(problem)
             }
         }
-        return obstacles
+        return problems
     }
 
     private static func checkoutProblem(of member: LabRepositories.Member, mustBeAtBase: Bool) throws
-        -> String?
+        -> Problem?
     {
         let path = member.repository.path
         guard let checkedOutTree = WorkingTree.committedContent(of: path) else {
             let files = uncommittedFiles(in: path).inBrackets
-            return "\(path) has files that are not committed\(files): commit or stash them"
+            return Problem(
+                reason: "\(path) has files that are not committed\(files)", next: "commit or stash them")
         }
         guard mustBeAtBase else { return nil }
         // This repository does not contain the change, so its `head` is the same commit as its base.
         let baseTree = try member.repository.treeID(at: member.head)
         if checkedOutTree == baseTree { return nil }
-        return "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
+        return Problem(
+            reason: "\(path) differs from \(member.baseName)",
+            next: "git -C \(path) switch --detach \(member.baseName)")
     }
 
     private static func repositoriesToDrill(in promotion: Promotion) -> [LabRepositories.Member] {
@@ -209,8 +211,8 @@ extension GateConfiguration {
                     for: replaced.standIn, replacing: replaced.component, in: changeClass)
                 if grants.contains(where: { $0.isValid(at: Date()) }) { continue }
                 messages.append(
-                    "\(replaced.standIn ?? "nothing") stands in for \(replaced.component), which does not count for class \(changeClass): "
-                        + "grant it in \(GateConfiguration.policyFile)")
+                    "\(replaced.standIn ?? "nothing") stands in for \(replaced.component), which does not count for class \(changeClass)"
+                )
             }
         }
         return messages

@@ -142,13 +142,13 @@ struct CaseJudge {
         guard let lost = losses.last(where: { !isDeclarable($0) }) ?? losses.last else { return nil }
         let words = "run \(lost.run) failed for lost data, which holds until the files change"
         guard isDeclarable(lost) else {
-            return Obstacle(message: "\(words): \(lost.reason)", remedy: .correction)
+            return Obstacle(message: words, remedy: .correction, setback: lost.setback)
         }
         let newest = oldestFirst.last { $0.isReliable(requiringSignature: requiresSignature) }
         let declaredSince = Set(newest?.change?.mayDiffer ?? []).subtracting(lost.change?.mayDiffer ?? [])
         let hasDeclaredLoss = newest?.change?.effects.contains { $0.kind == .declared } == true
         if hasDeclaredLoss, !declaredSince.isEmpty { return nil }
-        return .drill("\(words), or you declare the loss with --may-differ: \(lost.reason)")
+        return .drill("\(words) or you declare the loss", after: lost)
     }
 
     /// Other failures do not cancel a pass, because an overloaded host can make a good runbook fail.
@@ -203,7 +203,7 @@ struct CaseJudge {
         // Its cases on real backups are required instead.
         if verdict.lacksOnlyOldData, verdict.change?.realBackupDrills != nil { return nil }
         let result = verdict.result == .failed ? "failed" : "is unproven"
-        return .drill("run \(verdict.run) \(result): \(verdict.reason)")
+        return .drill("run \(verdict.run) \(result)", after: verdict)
     }
 
     private func missingSignature(of verdict: ProvenVerdict?) -> Obstacle {
@@ -233,7 +233,7 @@ struct CaseJudge {
         let failure = later.first { $0.result == .failed && $0.materials == pass.materials }
         guard let failure else { return nil }
         return .drill(
-            "run \(failure.run) failed after run \(pass.run), in a dirty tree or unsigned: \(failure.reason)")
+            "run \(failure.run) failed after run \(pass.run), in a dirty tree or unsigned", after: failure)
     }
 
     /// A later run with unknown inputs that did not pass overrides the pass, because it may have used the same files.
@@ -251,11 +251,9 @@ struct CaseJudge {
 }
 
 extension [String] {
-    /// The first three paths in brackets after a space, such as ` (a, b, c and 2 more)`; empty if there are none.
-    var inBrackets: String {
-        guard !isEmpty else { return "" }
-        let shown = prefix(3).joined(separator: ", ")
-        let more = count > 3 ? " and \(count - 3) more" : ""
-        return " (\(shown)\(more))"
-    }
+    /// The first three items, such as `a, b, c and 2 more`.
+    var inBrief: String { prefix(3).joined(separator: ", ") + (count > 3 ? " and \(count - 3) more" : "") }
+
+    /// The same in brackets after a space; empty if there are no items.
+    var inBrackets: String { isEmpty ? "" : " (\(inBrief))" }
 }

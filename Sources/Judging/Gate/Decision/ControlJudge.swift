@@ -37,9 +37,15 @@ struct ControlJudge: Sendable {
             )
         }
         guard let flaw = flaw(of: deciding) else { return nil }
-        let message = "with an empty section, run \(deciding.run) \(flaw)"
-        return Obstacle(message: message, remedy: isUnsigned(deciding) ? .signedControl : .control)
+        return Obstacle(
+            message: "with an empty section, run \(deciding.run) \(flaw)",
+            remedy: isUnsigned(deciding) ? .signedControl : .control,
+            setback: deciding.result == .passed ? Self.cannotFail : nil)
     }
+
+    private static let cannotFail = Obstacle.Setback(
+        hasFailed: false, facts: ["the case passes without the runbook too"],
+        advice: "add a probe that sees the damage, or say in `healsItself` why the lab recovers alone")
 
     /// A case cannot be shown to fail if its drill has no section, or if the lab recovers by itself.
     private static func needsControl(
@@ -60,9 +66,7 @@ struct ControlJudge: Sendable {
     /// Returns a text that continues a message after "run X"; nil if the control counts.
     private func flaw(of control: ProvenVerdict) -> String? {
         switch control.result {
-        case .passed:
-            return
-                "passed: add a probe that sees the damage, or say in `healsItself` why the lab recovers alone"
+        case .passed: return "passed"
         case .unproven: return "is unproven: \(control.reason)"
         case .failed: break
         }

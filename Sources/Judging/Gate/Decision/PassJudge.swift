@@ -30,7 +30,7 @@ struct PassJudge {
             messages.append("\(run): not as declared: \(verdict.drift.joined(separator: ", "))")
         }
         if let problem = problemWithAge(of: verdict) { messages.append("\(run) \(problem)") }
-        return messages.map(Obstacle.drill)
+        return messages.map { .drill($0) }
     }
 
     private func problemWithAge(of verdict: ProvenVerdict) -> String? {

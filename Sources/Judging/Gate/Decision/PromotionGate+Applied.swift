@@ -146,10 +146,22 @@ extension PromotionGate {
 
     /// The profiles whose `Apply` has shown that each image and each chart is as it was, so that no drill could differ.
     func unchangedProfiles(by checks: [RequiredRun], in classification: Classification) -> Set<String> {
-        // `Apply` does not look at a file that belongs to no profile.
-        guard !classification.classes.contains(where: classification.sharedFileTouches) else { return [] }
+        guard !classification.hasSharedFile else { return [] }
         return Set(
             checks.filter { $0.isApply && $0.countedVerdict?.change?.changesNothing == true }.map(\.profile))
+    }
+
+    /// The drills that a class requires, but whose data a release of an app has not touched.
+    func sparedDrills(
+        among drills: [RequiredRun], after checks: [RequiredRun], in classification: Classification
+    ) -> [RequiredRun] {
+        guard !classification.hasSharedFile, classification.classes.allSatisfy(\.canBeApplied) else {
+            return []
+        }
+        let releases = checks.compactMap { AppRelease($0, changing: classification.touches.map(\.path)) }
+        return drills.filter { drill in
+            releases.contains { $0.spares(drill, whoseSectionRuns: sectionCommands(drill)) }
+        }
     }
 
     /// Finds and judges the drills that restore the data touched by the change.
@@ -208,13 +220,22 @@ extension PromotionGate {
     }
 }
 
+extension Classification {
+    /// Whether a changed file belongs to no profile, so that `Apply` has not looked at it.
+    fileprivate var hasSharedFile: Bool { classes.contains(where: sharedFileTouches) }
+}
+
 extension RequiredRun {
+    func isSame(as other: RequiredRun) -> Bool {
+        profile == other.profile && drill == other.drill && section == other.section
+    }
+
     fileprivate func isListed(in row: RecoveryMap.Row) -> Bool {
         profile == row.profile && drill == row.drill && section == row.section
     }
 
     /// If a change is applied in several ways, the first case is the ordinary `drillctl apply`.
-    fileprivate var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
+    var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
 }
 
 extension RequiredRun.Case {

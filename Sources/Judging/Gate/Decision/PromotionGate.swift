@@ -39,6 +39,8 @@ struct PromotionGate: Sendable {
     var profilesWithFacts: Set<String> = []
     /// Lists the files that have changed since a verdict, so that a refusal can name them.
     var changedFiles: @Sendable (ProvenVerdict) -> [String] = { _ in [] }
+    /// Returns the commands of a drill's section; nil if they are unknown.
+    var sectionCommands: @Sendable (RequiredRun) -> String? = { _ in nil }
 
     /// Judges a change.
     ///
@@ -53,39 +55,51 @@ struct PromotionGate: Sendable {
         let allChecks = requiredChecks(for: classes, in: classification)
         let unchanged = asked.isEmpty ? unchangedProfiles(by: allChecks, in: classification) : []
         let checks = allChecks.filter { $0.isApply || !unchanged.contains($0.profile) }
-        let drills = requiredDrills(for: classes, in: classification).filter {
+        var drills = requiredDrills(for: classes, in: classification).filter {
             !unchanged.contains($0.profile)
         }
-        let allPathsToApprove = (classification.pathsToApprove + pathsToApprove).distinct
-        let reasons =
-            classification.problems + refusedWorkflows + missingApproval(of: allPathsToApprove)
-            + gapsInEvidence(for: classes, in: classification, checks: checks)
-        let notes =
+        let spared = asked.isEmpty ? sparedDrills(among: drills, after: checks, in: classification) : []
+        drills.removeAll { drill in spared.contains(where: drill.isSame) }
+        var notes =
             configuration.unappliedClasses(among: classification.classes) + untriedRealBackups(in: checks)
+        if !spared.isEmpty {
+            let names = spared.map(\.drill).distinct.inWords
+            notes.append("not required, since the change has not touched their data: \(names)")
+        }
         return Decision(
-            fileCount: change.files.count, touches: classification.touches, asked: asked.sorted(),
-            reasons: reasons, pathsToApprove: allPathsToApprove,
+            touches: classification.touches, asked: asked.sorted(),
+            problems: problemsOfFiles(in: classification)
+                + gapsInEvidence(for: classes, in: classification, checks: checks),
+            unapprovedPaths: areFilesApproved
+                ? [] : (classification.pathsToApprove + pathsToApprove).distinct,
             drills: checks + drills + restoringDrills(after: checks, besides: drills), notes: notes,
             repairs: classes.isEmpty ? [] : evidenceRepairs)
     }
 
-    private func missingApproval(of paths: [String]) -> [String] {
-        guard !paths.isEmpty, !areFilesApproved else { return [] }
-        return ["a person has to decide, because the gate relies on: \(paths.joined(separator: ", "))"]
+    private func problemsOfFiles(in classification: Classification) -> [Problem] {
+        classification.problems.asProblems(
+            next: "correct the rules in \(GateConfiguration.rulesFile), or take that file out of the change")
+            + refusedWorkflows.asProblems(next: "correct that workflow, and commit it")
     }
 
     private func gapsInEvidence(
         for classes: [ChangeClass], in classification: Classification, checks: [RequiredRun]
-    ) -> [String] {
-        var reasons = classes.flatMap { missingDrills(for: $0, in: classification, checks: checks) }
-        reasons += classes.flatMap { missingComponents(for: $0, in: classification) }
-        reasons += undrilledSections
-        reasons += untestedFiles(after: checks, touches: classification.touches)
+    ) -> [Problem] {
+        let map = GateConfiguration.mapFile
+        let coverClass = "give that class a drill in \(map), or a check in \(GateConfiguration.policyFile)"
+        var problems = classes.flatMap { missingDrills(for: $0, in: classification, checks: checks) }
+            .asProblems(next: coverClass)
+        problems += classes.flatMap { missingComponents(for: $0, in: classification) }
+            .asProblems(next: "make the change in a profile that has the real component")
+        problems += undrilledSections.asProblems(
+            next: "put each step into a section that has a drill or a waiver in \(map)")
+        problems += untestedFiles(after: checks, touches: classification.touches).asProblems(next: coverClass)
         // A change without a class needs no evidence, so damaged evidence does not stop it.
         if !classes.isEmpty {
-            reasons += evidenceProblems.map { "the evidence does not verify (see drillctl verify): \($0)" }
+            problems += evidenceProblems.map { "the evidence does not verify: \($0)" }
+                .asProblems(next: "drillctl verify")
         }
-        return reasons
+        return problems
     }
 
     func state(of row: RecoveryMap.Row, for classes: [ChangeClass]) -> RequiredRun {

@@ -27,6 +27,8 @@ struct RequiredRun: Sendable {
         /// Whether the case is a bad-night variant of another case.
         var isVariant = false
 
+        var hasFailed: Bool { obstacles.contains { $0.setback?.hasFailed == true } }
+
         func needs(anyOf remedies: Set<Obstacle.Remedy>) -> Bool {
             obstacles.contains { remedies.contains($0.remedy) }
         }

@@ -1,3 +1,4 @@
+import Basics
 import Evidence
 import Foundation
 
@@ -17,6 +18,8 @@ struct ProvenVerdict: Sendable, Equatable {
     var appliedTo: String?
     var result = Verdict.Result.unproven
     var reason = Verdict.noVerdictYet
+    /// The parts of ``reason``; nil for a pass, and in old verdicts.
+    @Indirect var explanation: Explanation?
     /// The category of ``reason``, such as `memoryLimit`.
     var cause: Verdict.Cause?
     /// What the case has lost, if it has failed for that.

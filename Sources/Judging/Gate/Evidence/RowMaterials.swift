@@ -42,6 +42,13 @@ struct RowMaterials: Sendable {
         return digests
     }
 
+    /// The commands of a drill's section; nil if it cannot be read.
+    func commands(of drill: RequiredRun) -> String? {
+        guard let title = drill.section else { return nil }
+        let section = try? runbooks[drill.profile]?.section(titled: title, drill: drill.drill, case: nil)
+        return section?.steps.flatMap(\.blocks).map(\.script).joined(separator: "\n")
+    }
+
     private func sectionDigest(of row: RecoveryMap.Row, in runbooks: [String: Runbook]) -> String? {
         try? runbooks[row.profile]?.section(titled: row.section, drill: row.drill, case: nil).sha256
     }

@@ -110,6 +110,7 @@ struct VerdictReader {
         proven.warnings = verdict.warnings ?? []
         proven.result = verdict.result
         proven.reason = verdict.reason
+        proven.explanation = verdict.explanation
         proven.cause = verdict.cause
         proven.loss = verdict.loss
         proven.hasProductionFacts = verdict.productionFacts != nil

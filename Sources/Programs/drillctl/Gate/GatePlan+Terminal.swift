@@ -22,10 +22,7 @@ extension GatePlan {
         for part in work {
             let passed = try await Self.passes(part)
             answer("")
-            guard passed else {
-                tell("stopped, since that did not pass; `gate --run` resumes from here")
-                return false
-            }
+            guard passed else { return false }
         }
         return true
     }

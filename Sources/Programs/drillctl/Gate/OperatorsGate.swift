@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import DrillRunner
 import Evidence
 import Foundation
@@ -41,39 +42,40 @@ struct OperatorsGate: AsyncParsableCommand {
 
     func run() async throws {
         guard runs || approve != nil else { return try gate.run() }
+        let finalGate: GateCommand
         do {
-            try await addEvidenceAndDecide()
+            finalGate = try await addEvidence()
         } catch {
-            // A failed verdict or an approval must reach the server too.
-            try? gate.preparePush(isAccepted: false)
-            throw error
+            prepareHook()
+            guard let refusal = error as? RefusedRun else { throw error }
+            print(refusal.text, terminator: "")
+            throw ExitStatus.no
         }
+        try finalGate.run(beforeRefusal: prepareHook)
         try gate.preparePush(isAccepted: true)
     }
 
-    /// Carries out `--approve` and `--run`, and then lets the gate decide.
-    private func addEvidenceAndDecide() async throws {
+    private struct RefusedRun: Error { let text: String }
+
+    /// A failed verdict or an approval must reach the server too, with whichever push comes next.
+    private func prepareHook() { try? gate.preparePush(isAccepted: false) }
+
+    /// Carries out `--approve` and `--run`, and returns the gate that then decides.
+    private func addEvidence() async throws -> GateCommand {
         let key = try SigningKey.standard()
         if let approve {
             let files = try gate.approve(approve, signedBy: key)
-            tell("approved: \(files.joined(separator: ", "))")
+            tell("approved: \(files.inWords)")
         }
-        var finalGate = gate
-        if runs {
-            let shortfall = try gate.shortfall(signedBy: key)
-            try await runAndPublish(shortfall, signedBy: key)
-            if shortfall.isSigned { finalGate = gate.requiringSignature }
-        }
-        try finalGate.run()
+        guard runs else { return gate }
+        let shortfall = try gate.shortfall(signedBy: key)
+        try await runAndPublish(shortfall, signedBy: key)
+        return shortfall.isSigned ? gate.requiringSignature : gate
     }
 
     /// Runs the missing drills and checks, and commits their evidence even if they fail.
     private func runAndPublish(_ shortfall: Shortfall, signedBy key: SigningKey?) async throws {
-        guard shortfall.obstacles.isEmpty else {
-            answer("refused: nothing was run, because running drills cannot fix this:")
-            for obstacle in shortfall.obstacles { answer("  \(obstacle.withoutControls)") }
-            throw ExitStatus.no
-        }
+        if let refusal = shortfall.refusal { throw RefusedRun(text: refusal) }
         try await runAll(shortfall, signedBy: key)
         if try shortfall.publish(signedBy: key, screen: Self.refuseSecrets) {
             tell("the evidence is committed to the branch drill-evidence")
@@ -89,7 +91,7 @@ struct OperatorsGate: AsyncParsableCommand {
         var shortfall = first
         var applied: Set<String> = []
         // No case is applied twice: if the gate did not count the first pass, it would not count the second.
-        while shortfall.obstacles.isEmpty, applied.isDisjoint(with: shortfall.casesToApply) {
+        while shortfall.refusal == nil, applied.isDisjoint(with: shortfall.casesToApply) {
             guard try await passes(shortfall), !shortfall.casesToApply.isEmpty else { return }
             applied.formUnion(shortfall.casesToApply)
             shortfall = try gate.shortfall(signedBy: key)

@@ -1,53 +1,13 @@
 import Basics
 import Evidence
 
-/// Tells the user what to do so that a change passes, with one command or action on each line.
-enum NextSteps {
-    /// Lists the next steps after a decision.
-    ///
-    /// - Parameters:
-    ///   - digest: The digest of the files that wait for a person's approval; nil if there are none.
-    ///   - outcomeDigest: The digest for approving the results of `Apply`; nil if they need no approval.
-    ///   - base: The revision that the suggested commands pass to `--base`.
-    static func lines(
-        for decision: Decision, under configuration: GateConfiguration, digest: String?,
-        outcomeDigest: String? = nil, base: String = "BASE"
-    ) -> [String] {
-        // Until the evidence is repaired, it is unknown what else is missing.
-        guard decision.repairs.isEmpty else { return decision.repairs }
-        var lines = commands(for: decision, under: configuration, base: base)
-        if !lines.isEmpty { lines.append("or add --run to `drillctl gate`, which does all of that") }
-        if !decision.drills(needing: [.correction]).isEmpty {
-            lines.insert("correct what has lost the data: the change, the runbook or the case", at: 0)
-        }
-        if !decision.drills(needing: [.productionFacts]).isEmpty {
-            lines.insert("name production's facts in the manifest", at: 0)
-        }
-        if !decision.drills(needing: [.restoreControls]).isEmpty {
-            lines.append(
-                "restore evidence/mutations; or move it away, and run the controls and the drills again")
-        }
-        if !decision.drills(needing: [.realComponentOrGrant]).isEmpty {
-            lines.append(
-                "drill in a profile that has the real component, or grant the stand-in in "
-                    + "\(GateConfiguration.policyFile) of the base, with reason, owner and expiry")
-        }
-        if let digest { lines.append(approve(digest)) }
-        if let outcomeDigest, !decision.drills(needing: [.approval]).isEmpty {
-            lines.append(approve(outcomeDigest, of: "what the change has done"))
-        }
-        return lines
-    }
-
-    static func approve(_ digest: String, of subject: String = "these files") -> String {
-        "review \(subject), then sign with: drillctl gate --approve \(digest); "
-            + "without a key, run again with --decided \(digest)"
-    }
-
+/// The commands that supply the missing verdicts one by one, as `drillctl gate --run` does at once.
+enum RunCommands {
     private static let keyHint =
         ", with a key of \(GateConfiguration.keysFolder) (docs/reference/evidence.md)"
 
-    private static func commands(for decision: Decision, under configuration: GateConfiguration, base: String)
+    /// `base` is the revision that the commands pass to `--base`.
+    static func all(for decision: Decision, under configuration: GateConfiguration, base: String)
         -> [String]
     {
         // List the controls before the drills. A run of drills saves the hash of the newest control's record, so that
@@ -131,8 +91,14 @@ enum NextSteps {
     }
 
     private static func caseOption(for drillCase: RequiredRun.Case) -> String {
-        let escaped = drillCase.name.replacing("'", with: #"'\''"#)
-        return " --case '\(escaped)'"
+        " --case \(drillCase.name.quotedForShell)"
+    }
+}
+
+extension String {
+    /// The text as one word of a command.
+    var quotedForShell: String {
+        wholeMatch(of: /[\w.\/-]+~?/) != nil ? self : "'\(replacing("'", with: #"'\''"#))'"
     }
 }
 
