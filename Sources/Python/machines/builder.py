@@ -16,6 +16,8 @@ import machine
 READ_ONLY, REMOUNT = 1, 32
 #: The flags of statvfs(3) that a remount must repeat, with their values for mount(2).
 KEPT = {os.ST_NOSUID: machine.NO_SUID, os.ST_NODEV: machine.NO_DEV, os.ST_NOEXEC: machine.NO_EXEC}
+#: Buildah needs /var/cache for each `FROM` that names no registry.
+TEMPORARY = ("run", "tmp", "var/cache")
 #: The descriptors of the log and of the archive, which no step gets.
 LOG, ARCHIVE = 8, 9
 #: The time of all files, so that an image depends only on its content. gzip and zip refuse the year 1970.
@@ -97,7 +99,7 @@ def build(spec: Build) -> NoReturn:
         os.chdir("../root")
         machine.mount_new("proc", "proc", machine.INERT)
         machine.mount_new("devpts", "dev/pts", machine.NO_SUID | machine.NO_EXEC, "newinstance,ptmxmode=666")
-        for folder in ("dev/shm", "run", "tmp"):
+        for folder in ("dev/shm", *TEMPORARY):
             machine.mount_new("tmpfs", folder)
         machine.enter_root()
         variables = {"PATH": "/opt/buildah/bin:/usr/bin", "HOME": "/tmp", "TMPDIR": "/var/tmp"}
@@ -113,7 +115,7 @@ def build(spec: Build) -> NoReturn:
     os.mkdir(f"{spec['root']}/root")
     os.chdir(f"{spec['root']}/root")
     furnish(spec)
-    for folder in ("run", "tmp"):
+    for folder in TEMPORARY:
         os.mkdir(folder)
     machine.become_machine_root()
     machine.unshare(machine.NEW_MOUNT | machine.NEW_PID | machine.NEW_UTS | machine.NEW_IPC)

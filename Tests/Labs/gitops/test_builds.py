@@ -90,6 +90,8 @@ def test_a_registry_that_is_not_listed_is_unproven_and_a_listed_one_is_pulled(bu
     assert verdict["result"] == "unproven" and "Dockerfile:2: `FROM registry.upstream.test" in verdict["reason"]
     assert "add under `downloads`: hosts: [registry.upstream.test]" in verdict["reason"]
 
+    assert "hosts: [docker-hub]" in verdict_on(built, "FROM busybox:1\n")["reason"]
+
     verdict = verdict_on(built, "FROM other.upstream.test/library/busybox:1\nRUN echo it was \\\n  pulled; false\n")
     assert verdict["result"] == "failed" and "Dockerfile:2: " in verdict["reason"], verdict["reason"]
     assert "; it was pulled;" in verdict["reason"]
