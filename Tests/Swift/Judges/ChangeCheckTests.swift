@@ -1,5 +1,6 @@
 import DrillManifest
 import Evidence
+import Surveys
 import Testing
 
 @testable import Judges
@@ -64,5 +65,32 @@ struct ChangeCheckTests {
         let change = try #require(try await replay(name).change)
         #expect(change.restoringDrills.map(\.key) == (isAsked ? ["RestoreTheBooks"] : []))
         #expect(change.drillsOfUntouchedData == (isAsked ? nil : ["RestoreTheBooks"]))
+    }
+
+    @Test(arguments: [
+        ("ok-page", false, true), ("ok-new-tag", false, true), ("ok-page", true, false),
+        ("ok-new-tag", true, false), ("ok-column", false, false), ("with-annotation", false, false),
+    ])
+    func `a release touches the data that it alters or backs up, whatever its tag is`(
+        name: String, backsUp: Bool, isUntouched: Bool
+    ) async throws {
+        var record = try await ReplayTests.record("release-\(name)")
+        if !backsUp {
+            // As if the backup had an image of its own.
+            record.change?.usersOfImages?.removeAll { $0.hasPrefix("CronJob ") }
+            let survey = try #require(record.survey)
+            let reading = survey.readings[0]
+            var after = reading.after
+            after.items.removeAll { $0.name.hasSuffix("-backup") }
+            after.items += survey.before.items.filter { $0.name.hasSuffix("-backup") }
+            record.survey?.readings = [.init(after, length: reading.length, wait: reading.wait)]
+        }
+        var database = Targets()
+        database.databases["pi1"] = ["shop"]
+        var machine = Targets()
+        machine.machines = ["pi1"]
+        let drills = ["DatabaseDrop": database, "Rebuild": machine, "PowerCut": Targets()]
+        let summary = try #require(JudgedCase(record).summary)
+        #expect(summary.drillsOfUntouchedData(among: drills) == (isUntouched ? ["DatabaseDrop"] : nil))
     }
 }

@@ -151,7 +151,7 @@ extension PromotionGate {
             checks.filter { $0.isApply && $0.countedVerdict?.change?.changesNothing == true }.map(\.profile))
     }
 
-    /// The drills that a class requires, but whose data a release of an app has not touched.
+    /// Those of the required drills whose data a release of an app has not touched.
     func sparedDrills(
         among drills: [RequiredRun], after checks: [RequiredRun], in classification: Classification
     ) -> [RequiredRun] {

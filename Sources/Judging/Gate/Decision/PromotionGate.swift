@@ -58,6 +58,7 @@ struct PromotionGate: Sendable {
         var drills = requiredDrills(for: classes, in: classification).filter {
             !unchanged.contains($0.profile)
         }
+        drills += restoringDrills(after: checks, besides: drills)
         let spared = asked.isEmpty ? sparedDrills(among: drills, after: checks, in: classification) : []
         drills.removeAll { drill in spared.contains(where: drill.isSame) }
         var notes =
@@ -72,7 +73,7 @@ struct PromotionGate: Sendable {
                 + gapsInEvidence(for: classes, in: classification, checks: checks),
             unapprovedPaths: areFilesApproved
                 ? [] : (classification.pathsToApprove + pathsToApprove).distinct,
-            drills: checks + drills + restoringDrills(after: checks, besides: drills), notes: notes,
+            drills: checks + drills, notes: notes,
             repairs: classes.isEmpty ? [] : evidenceRepairs)
     }
 

@@ -83,8 +83,12 @@ struct JobComparison {
     }
 
     /// Returns the labels of the data whose backup job has changed, or may have changed.
-    func labelsOfDataWithChangedBackup(given effects: [Effect]) -> Set<String> {
-        let changedBackupJobs = before.jobs.filter { job in job.leavesCopy && hasChanged(job, by: effects) }
+    ///
+    /// - Parameter usersOfImages: What uses an image that the change has replaced, such as `CronJob shop/backup`.
+    func labelsOfDataWithChangedBackup(given effects: [Effect], usersOfImages: [String]) -> Set<String> {
+        let changedBackupJobs = before.jobs.filter { job in
+            job.leavesCopy && (hasChanged(job, by: effects) || usersOfImages.contains("CronJob \(job.name)"))
+        }
         let changedJobIDs = Set(changedBackupJobs.map(\.id))
         let dataOfChangedJobs = before.parts.filter { part in
             let knownAndLikelyJobs = part.jobs + [part.likelyJob ?? ""]

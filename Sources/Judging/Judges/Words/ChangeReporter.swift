@@ -64,7 +64,7 @@ struct ChangeReporter {
             (record.draft.change?.effects ?? []) + losses + (change.images ?? []).map(\.effect)
             + ofLab.dropFirst(losses.count)
         report.restoringDrills = summary?.restoringDrills(among: change.drills) ?? [:]
-        report.drillsOfUntouchedData = summary?.drillsOfUntouchedData(in: record)
+        report.drillsOfUntouchedData = summary?.drillsOfUntouchedData(among: change.drills)
         report.realBackupDrills = summary?.realBackupDrills(in: record)
         report.databases = summary?.databases
         return report

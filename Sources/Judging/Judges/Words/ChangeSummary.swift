@@ -197,7 +197,7 @@ struct ChangeSummary {
 
     /// Returns the labels of the touched data that each drill restores, by the drill's name.
     func restoringDrills(among drills: [String: Targets]) -> [String: [String]] {
-        let touchedLabels = labelsOfTouchedData
+        let touchedLabels = labelsOfData(touchedBy: others)
         var labelsByDrill: [String: [String]] = [:]
         for part in harmless.kept.data.parts where touchedLabels.contains(part.label) {
             for drill in Self.bestDrills(restoring: part, among: drills) {
@@ -207,9 +207,24 @@ struct ChangeSummary {
         return labelsByDrill
     }
 
-    private var labelsOfTouchedData: Set<String> {
+    /// Returns the drills that destroy data, of which a release has touched none; nil if there are none.
+    ///
+    /// A new image touches the data that it backs up, and its tag makes no difference. A drill is left out if the
+    /// survey does not show which data it destroys, or if it destroys a whole machine.
+    func drillsOfUntouchedData(among drills: [String: Targets]) -> [String]? {
+        let users = record.change?.usersOfImages ?? []
+        let touchedLabels = labelsOfData(touchedBy: harmless.withoutNewTags(of: users), usersOfImages: users)
+        let untouched = drills.filter { _, targets in
+            let labels = harmless.kept.data.parts.filter(targets.touches).map(\.label)
+            return targets.machines.isEmpty && !labels.isEmpty && touchedLabels.isDisjoint(with: labels)
+        }
+        return untouched.isEmpty ? nil : untouched.keys.sorted()
+    }
+
+    private func labelsOfData(touchedBy others: [Effect], usersOfImages: [String] = []) -> Set<String> {
         let altered = harmless.kept.data.parts(touchedBy: findings + others, in: before).map(\.label)
-        let withAlteredBackup = backups?.labelsOfDataWithChangedBackup(given: others) ?? []
+        let withAlteredBackup =
+            backups?.labelsOfDataWithChangedBackup(given: others, usersOfImages: usersOfImages) ?? []
         return Set(altered).union(withAlteredBackup).union(emptyTables.migratedDatabases)
     }
 }
