@@ -109,7 +109,10 @@ class Folder:
             return
         statuses = {}
         for one in self.listing(folder):
-            if not self.leaves_out(one.path, one.is_dir(follow_symlinks=False)):
+            is_folder = one.is_dir(follow_symlinks=False)
+            # mkfs makes it, so no backup needs to have it.
+            is_of_mkfs = is_folder and one.name == "lost+found" and not self.listing(one.path)
+            if not is_of_mkfs and not self.leaves_out(one.path, is_folder):
                 try:
                     statuses[one.name] = one.stat(follow_symlinks=False)
                 except FileNotFoundError:

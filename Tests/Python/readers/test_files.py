@@ -93,3 +93,9 @@ def test_a_file_named_like_a_server_s_hides_nothing_and_vault_s_file_storage_is_
     read = machine.read("files")
     assert "file /srv/app/photo" in read and "file /srv/vault/core/_keyring" not in read
     assert read["folder /srv/vault"]["server"] == "vault: server Vault"
+
+
+def test_lost_and_found_counts_only_if_it_has_something(machine):
+    machine.run("mkdir -p /srv/{empty,used}/lost+found; echo a | tee /srv/empty/a /srv/used/lost+found/12")
+    lost = machine.losses("rm -r /srv/{empty,used}/lost+found", "folders", folders=["/srv/empty", "/srv/used"])
+    assert lost and all(name.split()[1].startswith("/srv/used/lost+found") for name in lost)
