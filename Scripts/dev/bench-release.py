@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """bench-release.py RELEASE ROUNDS FILTER: times what an operator waits for, with a release and with this checkout.
 
-The two take turns. FILTER is a regular expression that chooses among `first`, `charts` and `commits`. Each row is
-printed as soon as it is measured. The release is built in .build/release-COMMIT.
+The two take turns. FILTER is a regular expression that chooses among `first`, `charts`, `image` and `commits`. Each
+row is printed as soon as it is measured. The release is built in .build/release-COMMIT.
 """
 
 import os
@@ -97,14 +97,22 @@ def first_command(commit: str) -> list[float]:
         return [seconds_of(command, folder, DRILL_CACHE=f"{scratch}/cache", CI="true")]
 
 
+def seconds_of_change(name: str, project: str, commit: str) -> float:
+    program = program_of(commit)
+    helper = [sys.executable, "-B", str(TOP / f"Tests/Labs/verdicts/{project}_project.py"), name]
+    printed = run(helper, TOP, PYTHONPATH=str(TOP / "Tests/Labs/gitops"), DRILLCTL=program)
+    return seconds_of([program, "apply"], Path(printed.splitlines()[-1]), CI="true")
+
+
 def everyday_charts(commit: str) -> list[float]:
     """Each change alone, after an `apply` that has put all that concerns the base into the cache."""
-    program, seconds = program_of(commit), []
-    for name in [CHARTS[-1], *CHARTS]:
-        helper = [str(TOP / "Tests/Labs/verdicts/charts_project.py"), name]
-        folder = run([sys.executable, "-B", *helper], TOP, PYTHONPATH=str(TOP / "Tests/Labs/gitops")).strip()
-        seconds.append(seconds_of([program, "apply"], Path(folder), CI="true"))
-    return seconds[1:]
+    return [seconds_of_change(name, "charts", commit) for name in [CHARTS[-1], *CHARTS]][1:]
+
+
+def new_image(commit: str) -> list[float]:
+    """A new tag in a chart, and a new page in an image; the first round fills the cache."""
+    changes = [("ok-tag", "charts"), ("ok-page", "releases")]
+    return [seconds_of_change(name, project, commit) for name, project in changes * 2][2:]
 
 
 def three_commits(commit: str) -> list[float]:
@@ -137,6 +145,7 @@ class Measurement(NamedTuple):
 MEASUREMENTS = {
     "first": Measurement("The first command takes", ["first command"], first_command),
     "charts": Measurement("The three changes take", CHARTS, everyday_charts),
+    "image": Measurement("The two releases take", ["ok-tag", "ok-page"], new_image),
     "commits": Measurement("Three commits take", ["first", "second", "third"], three_commits),
 }
 

@@ -1,13 +1,19 @@
-"""The project `charts`, in which `shop` also has its source and a Dockerfile, and whose manifest `init` drafts."""
+"""The project `charts`, in which `shop` also has its source and a Dockerfile, and whose manifest `init` drafts.
+
+As a program, it makes the project with one change of releases_changes.py, and prints the folder to apply it in.
+"""
 
 import fcntl
 import os
 import shutil
+import sys
 import tempfile
 from contextlib import contextmanager
 from pathlib import Path
 
+import office_changes
 from charts_project import ARCHIVES, REPOSITORIES, SOURCE, Charts, archives
+from releases_changes import CHANGES
 from world import shell
 
 PLACE = Path(f"/var/tmp/recovery-drills-releases-{os.getuid()}")
@@ -77,3 +83,9 @@ def releases_project():
     with open(PLACE / "lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield Releases()
+
+
+if __name__ == "__main__":
+    with releases_project() as project:
+        office_changes.make(sys.argv[1], project, CHANGES)
+        print(PLACE / project.edited_repository())
