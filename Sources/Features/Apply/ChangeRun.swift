@@ -190,11 +190,12 @@ struct ChangeRun: Sendable {
         // The base would have to be visited after the restore, where that could delete what the change must keep.
         guard restore == nil else {
             await checks.note("With --after, no form is sent, and the `logins` are not tried.")
-            return try await run(RotateLeases(change: change, base: try? answers.get()))
+            return try await run(
+                RotateLeases(change: change, base: try? answers.get()), RunHooksLeftOut(change: change))
         }
         try await run(
             Visit(like: base.visit, oldSessions: oldSessions),
-            RotateLeases(change: change, base: try? answers.get()))
+            RotateLeases(change: change, base: try? answers.get()), RunHooksLeftOut(change: change))
     }
 
     /// Returns the phases that take the survey with which the lab is later compared.

@@ -12,7 +12,7 @@ package enum Ruling {
             HealthCheck.self, WritesCheck.self, CrashCheck.self, StoreOutageCheck.self, WorkloadCheck.self,
             ServicesCheck.self, PageOutageCheck.self, RefusalCheck.self, AftermathCheck.self, DataCheck.self,
             AnswersCheck.self,
-            VisitCheck.self,
+            VisitCheck.self, NextSyncCheck.self,
             JobsCheck.self, LoginCheck.self, BootCheck.self, CompletenessCheck.self, OldDataCheck.self,
             UnappliedCheck.self, CourseCheck.self, HostCheck.self,
         ]

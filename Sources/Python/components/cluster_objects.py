@@ -14,13 +14,14 @@ from typing import Any
 import workloads
 from workloads import Json, name_of
 
-OF_TRAEFIK = ("IngressRoute", "IngressRouteTCP", "Middleware", "TraefikService")
+OF_TRAEFIK = ("IngressRoute", "IngressRouteTCP", "Middleware", "TraefikService", "ServersTransport")
 URLS = {
     **{kind: url for kind, url in workloads.URLS.items() if not kind.startswith("Vault")},
     "Service": "/api/v1/services",
     "CronJob": "/apis/batch/v1/cronjobs",
     "Job": "/apis/batch/v1/jobs",
     "Ingress": "/apis/networking.k8s.io/v1/ingresses",
+    "PersistentVolume": "/api/v1/persistentvolumes",
     "StorageClass": "/apis/storage.k8s.io/v1/storageclasses",
     "PodDisruptionBudget": "/apis/policy/v1/poddisruptionbudgets",
     "HelmChartConfig": "/apis/helm.cattle.io/v1/helmchartconfigs",
@@ -28,6 +29,8 @@ URLS = {
 }
 WITH_PODS = ("Pod", "CronJob", "Deployment", "StatefulSet", "DaemonSet", "Job")
 OPTIONS_OF_TRAEFIK = ("allowCrossNamespace", "allowExternalNameServices")
+#: Other values of Traefik's objects may be secrets.
+PRINTED_VALUES = ("strategy", "sameSite")
 
 
 def mappings(value: Any) -> Iterator[Json]:
@@ -93,7 +96,18 @@ def users(claim: Json, items: list[Json], asks_node: bool) -> Iterator[Json]:
         }
 
 
-def of_claim(claim: Json) -> Json:
+def is_made_for(volume: Json, claim: Json) -> bool:
+    """Whether somebody has made a volume by hand that the claim can take, so that it needs no provisioner."""
+    has, wants = volume["spec"], claim["spec"]
+    return (
+        "pv.kubernetes.io/provisioned-by" not in volume["metadata"].get("annotations", {})
+        and has.get("storageClassName", "") == wants.get("storageClassName", "")
+        and {*wants["accessModes"]} <= {*has["accessModes"]}
+        and name_of({"metadata": has.get("claimRef") or claim["metadata"]}) == name_of(claim)
+    )
+
+
+def of_claim(claim: Json, volumes: list[Json]) -> Json:
     spec = claim["spec"]
     return {
         "name": name_of(claim),
@@ -101,6 +115,8 @@ def of_claim(claim: Json) -> Json:
         "namesItsClass": "f:storageClassName" in json.dumps(claim["metadata"].get("managedFields")),
         "size": spec["resources"]["requests"]["storage"],
         "isShared": "ReadWriteMany" in spec["accessModes"],
+        "accessModes": spec["accessModes"],
+        "hasOwnVolume": any(is_made_for(volume, claim) for volume in volumes),
         "hasSelector": bool(spec.get("selector")),
         "step": step_of_sync(claim),
     }
@@ -114,6 +130,15 @@ def of_class(item: Json) -> Json:
     }
 
 
+def fields(value: Any, path: str) -> Iterator[str]:
+    """The path of each field, without the positions in lists."""
+    for inner in value if isinstance(value, list) else ():
+        yield from fields(inner, path)
+    for key, inner in value.items() if isinstance(value, dict) else ():
+        yield f"{path}.{key}={inner}" if key in PRINTED_VALUES else f"{path}.{key}"
+        yield from fields(inner, f"{path}.{key}")
+
+
 def of_route(item: Json) -> Json:
     targets = [
         {"namespace": one.get("namespace") or None, "name": one["name"], "hasPort": "port" in one}
@@ -121,7 +146,16 @@ def of_route(item: Json) -> Json:
         if isinstance(one.get("name"), str)
     ]
     meta = item["metadata"]
-    return {"kind": item["kind"], "namespace": meta["namespace"], "name": meta["name"], "targets": targets}
+    rules = " ".join(str(one["match"]) for one in mappings(item.get("spec")) if "match" in one)
+    annotations = [key for key in meta.get("annotations", {}) if key.startswith("traefik.")]
+    return {
+        "kind": item["kind"],
+        "namespace": meta["namespace"],
+        "name": meta["name"],
+        "targets": targets,
+        "fields": sorted({*annotations, *(fields(item.get("spec"), "spec") if item["kind"] in OF_TRAEFIK else ())}),
+        "hosts": re.findall(r"""Host(?:SNI)?\(\s*[`"]([^`"]+)""", rules),
+    }
 
 
 def of_budget(item: Json) -> Json:
@@ -139,7 +173,7 @@ def reading(listed: dict[str, list[Json]], is_built_in: bool) -> Json:
     return {
         "isBuiltIn": is_built_in,
         "claims": [
-            of_claim(one) | {"users": list(users(one, with_pods, asks_node=is_built_in))}
+            of_claim(one, objects["PersistentVolume"]) | {"users": list(users(one, with_pods, asks_node=is_built_in))}
             for one in objects["PersistentVolumeClaim"]
         ],
         "classes": {one["metadata"]["name"]: of_class(one) for one in objects["StorageClass"]},
@@ -152,7 +186,8 @@ def reading(listed: dict[str, list[Json]], is_built_in: bool) -> Json:
             if one["spec"].get("type") == "LoadBalancer" and not one["spec"].get("loadBalancerClass")
         ],
         "externalNames": [name_of(one) for one in services if one["spec"].get("type") == "ExternalName"],
-        "routes": [of_route(one) for kind in (*OF_TRAEFIK, "Ingress") for one in objects[kind]],
+        "routes": [of_route(one) for kind in (*OF_TRAEFIK, "Ingress") for one in objects[kind]]
+        + [route for one in services if (route := of_route(one | {"spec": {}}))["fields"]],
         "optionsOfTraefik": [one for one in OPTIONS_OF_TRAEFIK if re.search(rf"(?i){one}\W+true", values)],
         "budgets": list(map(of_budget, objects["PodDisruptionBudget"])),
     }

@@ -189,8 +189,19 @@ def running(pods: list[Json]) -> Iterator[tuple[Json, Json, Json]]:
                     yield pod, containers[status["name"]], status
 
 
+def restart_of(workload: Json, pods: list[Json]) -> list[list[str]]:
+    """The arguments of the kubectl that replaces its pods, and of the one that waits for that."""
+    inside = f"--namespace={workload['metadata']['namespace']}"
+    if workload["spec"].get("updateStrategy", {}).get("type") == "OnDelete":
+        own = [pod["metadata"]["name"] for pod in pods if workload_of(pod) == name_of(workload)]
+        return [[inside, "delete", "pods", *own]] if own else []
+    name = f"{workload['kind'].lower()}/{workload['metadata']['name']}"
+    return [[inside, "rollout", "restart", name], [inside, "rollout", "status", name]]
+
+
 def reading(kubectl: list[str], objects: dict[str, list[Json]]) -> Json:
     leases = objects["VaultDynamicSecret"] + objects["VaultPKISecret"]
+    owners = objects["Deployment"] + objects["StatefulSet"] + objects["DaemonSet"]
     workloads = [
         {
             "name": name_of(one),
@@ -198,12 +209,13 @@ def reading(kubectl: list[str], objects: dict[str, list[Json]]) -> Json:
             "leasesWithoutRestart": list(leases_without_restart(one, leases)),
             "contestedClaims": contested_claims(one, objects["PersistentVolumeClaim"]),
         }
-        for one in objects["Deployment"] + objects["StatefulSet"] + objects["DaemonSet"]
+        for one in owners
     ]
     containers = list(running(objects["Pod"]))
     return {
         "kubectl": kubectl,
         "workloads": workloads,
+        "restarts": [{"name": name_of(one), "steps": restart_of(one, objects["Pod"])} for one in owners],
         "containers": [status["containerID"] for _, _, status in containers],
         "probes": [probe for one in containers for probe in probes(kubectl, *one)],
     }

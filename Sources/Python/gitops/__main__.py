@@ -133,6 +133,12 @@ def not_yet_said(notes: list[str]) -> list[str]:
     return new
 
 
+def has_longhorn(kube: Kube) -> bool:
+    classes = {item["metadata"]["name"]: item for item in kube.all(*volumes.CLASS)}
+    claims = kube.all(*volumes.CLAIM)
+    return any(volumes.is_of_longhorn(one, classes.get(one["spec"].get("storageClassName"))) for one in claims)
+
+
 def follow(kube: Kube, project: Project, grace: float, seconds: float, purpose: Purpose) -> None:
     """Ends when all is healthy, Git is rejected, an error is certain or has lasted for `grace`, or the time is over."""
     began = last_good = time.monotonic()
@@ -151,6 +157,11 @@ def follow(kube: Kube, project: Project, grace: float, seconds: float, purpose: 
             break
         time.sleep(min(0.15 + (now - began) / 20, 0.5))
     images.keep_pulled(kube, project)
+    if not findings.problems and has_longhorn(kube):
+        if_changed("default class", None, node.make_longhorn_default)
+    if purpose == Purpose.SAVE and findings.failing:
+        left_out = releases.hooks_left_out(kube, project)
+        findings.notes += [f"{name}: its hooks have not run, since only an image has changed" for name in left_out]
     if hosts := ingress.hosts(kube):
         if_changed("hosts", hosts, lambda: node.certify(hosts))
     answer: Object = {"problems": findings.problems, "notes": findings.notes, "hosts": hosts, "version": version()}
@@ -212,7 +223,7 @@ def main(command: str, *arguments: str) -> None:
         grace, seconds, purpose = arguments
         follow(Kube(), Project(recall("project")), float(grace), float(seconds), Purpose(purpose))
     elif command == "images":
-        json.dump(releases.report(Kube()), sys.stdout)
+        json.dump(releases.report(Kube(), Project(recall("project"))), sys.stdout)
     elif command == "save":
         saved.save(Kube(), Project(recall("project")))
     elif command == "check":

@@ -11,6 +11,13 @@ from .project import LAB, Project, if_changed
 BUCKETS_AUTHORITY = Path("/etc/ssl/certs/sandbox-buckets.pem")
 
 
+def skip(kube: Kube, project: Project) -> None:
+    admission.enforce_skips(kube, project)
+    for storage_class in objects.skipped_classes(project):
+        if not kube.find(storage_class):
+            kube.apply(storage_class)
+
+
 def deploy(kube: Kube, project: Project, drill_files: Sequence[str]) -> None:
     roots = list(objects.roots(project))
     if_changed("pulled images", None, lambda: images.restore(project))
@@ -30,7 +37,7 @@ def deploy(kube: Kube, project: Project, drill_files: Sequence[str]) -> None:
         # The variables replace an image's own list, so the public authorities must be among these.
         trusted = [BUCKETS_AUTHORITY.with_name("ca-certificates.crt"), *(LAB / file for file in project.authorities)]
         if_changed("buckets", authorities, lambda: admission.trust_buckets(kube, trusted))
-    if_changed("skip", project.skip, lambda: admission.enforce_skips(kube, project))
+    if_changed("skip", project.skip, lambda: skip(kube, project))
     if_changed("Git", of_node, node.wait)
     releases.deliver(kube, project)
     sync.begin_save(kube)

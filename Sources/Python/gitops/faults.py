@@ -1,9 +1,9 @@
-"""Collects what is wrong with the routes and the Services of a lab. ClusterFault.swift describes the output."""
+"""Collects what is wrong with a lab's routes, Services and DNS. ClusterFault.swift describes the output."""
 
 import http.client
 import time
 
-from . import backends, pages, references, routers
+from . import backends, node, pages, references, routers
 from .kube import Kube, Object
 from .project import remembered
 
@@ -30,5 +30,6 @@ def read(kube: Kube, pods: list[Object], with_jobs: bool) -> Object:
     traefik, services = routers.Routers.read(), kube.all("v1", "Service")
     found = [*traefik.disabled(), *routers.without_service(kube, services)]
     found += [*backends.faults(services, pods), *pages.faults(kube, traefik)]
+    found += [{"refusedDNS": {"error": error}}] if (error := node.error_of_dns(kube)) else []
     found += references.stuck_jobs(kube) if with_jobs else []
     return {"all": found, "ageOfRoutes": age_of_routes(kube)}

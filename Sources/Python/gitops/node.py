@@ -5,7 +5,8 @@ import re
 import shlex
 from pathlib import Path
 
-from .kube import Object, eventually
+from . import coredns, volumes
+from .kube import Kube, Object, dig, eventually
 from .project import LAB, Project, Remote, run
 
 GIT_ADDRESS = "127.0.0.2"
@@ -89,6 +90,23 @@ def certify(hosts: list[str]) -> None:
     pair = dict.fromkeys(["certFile", "keyFile"], certificate(hosts))
     settings = json.dumps({"tls": {"certificates": [pair]}})
     run("ssh", "pi1", "sudo install -m 600 /dev/stdin /etc/gitops/traefik/hosts.yml", input=settings)
+
+
+def make_longhorn_default() -> None:
+    """This holds for later claims. Those without a class that production has by now may be older than Longhorn."""
+    run("ssh", "pi1", f"sudo touch {volumes.LONGHORN_IS_DEFAULT}")
+
+
+def error_of_dns(kube: Kube) -> str | None:
+    """Why CoreDNS has refused the ConfigMap `coredns-custom`."""
+    if not (custom := dig(kube.find(coredns.CUSTOM), "data")):
+        return None
+
+    def result() -> Object:
+        return dict(json.loads(run("ssh", "pi1", f"cat {coredns.RESULT}")))
+
+    eventually("CoreDNS has read coredns-custom", lambda: result()["files"] == custom, 60)
+    return str(result()["error"] or "") or None
 
 
 def configure(project: Project) -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from . import documents, node
 from .kube import NODE, Failure, Kube, Object, dig, mappings, new, path_of, plural, secret
-from .project import ARGO, LAB, Project, digest, remembered
+from .project import ARGO, LAB, Project, digest, recall, remembered
 
 ARGO_KINDS = ("AppProject", "Application", "ApplicationSet")
 
@@ -78,6 +78,16 @@ def stand_ins(project: Project) -> Iterator[Object]:
         metadata = {"annotations": {"api-approved.kubernetes.io": "unapproved, a stand-in"}}
         name = f"{plural(kind)}.{group}"
         yield new("apiextensions.k8s.io/v1", "CustomResourceDefinition", name, metadata=metadata, spec=spec)
+
+
+def skipped_classes(project: Project) -> Iterator[Object]:
+    """The storage classes of skipped Applications, since only its provisioner says what a class gives."""
+    from .reading import fields
+
+    for application in fields.applications(LAB, recall("project")) if project.skip else ():
+        for item in application.rendered.objects if project.skips(application.item) else ():
+            if item.get("kind") == "StorageClass" and item.get("provisioner"):
+                yield item | {"metadata": {"name": item["metadata"]["name"]}}
 
 
 def of_vault(project: Project) -> Iterator[Object]:

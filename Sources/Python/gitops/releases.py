@@ -1,17 +1,18 @@
-"""Gives the cluster the images that drillctl has built or was given, as a registry and an image updater would.
+"""Gives the cluster the images that drillctl has built or was given, as a registry would.
 
-A new image first has its Applications synced, so that their hooks run. Then the pods with the old one are replaced.
+The pods with the old image are replaced once Argo CD has done what it would do in production.
 """
 
 import json
 import time
 from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path
 
-from . import images
+from . import hooks, images, sync
 from .kube import Failure, Kube, Object, dig, mappings, name_of, path_of
 from .project import ARGO, LAB, Project, digest, recall, remembered
-from .status import Findings, is_of_job, is_pod_of, label
+from .status import Findings, is_of_job, is_pod_of, is_refreshing, is_synced, label, last_operation
 
 #: The kinds whose controller replaces pods when the template changes.
 ROLLING = ("Deployment", "StatefulSet", "DaemonSet")
@@ -35,18 +36,30 @@ def in_use(kube: Kube) -> set[str]:
     return {name for item in workloads(kube) + kube.all("v1", "Pod") for name in names_in(item)}
 
 
-def of_applications(kube: Kube) -> dict[str, set[str]]:
-    """The images of each Application. Only its files show those of hooks, and those that it is about to get."""
+@dataclass
+class Application:
+    images: set[str]
+    hooks: list[str]
+    #: The repositories of the images whose release makes Argo CD sync it.
+    followed: set[str]
+
+
+def read_applications(kube: Kube) -> dict[str, Application]:
+    """Only their files show the images of hooks, and those that they are about to get."""
     # PyYAML takes long to import.
     from .reading import fields, skipping
 
-    found = {
-        item["metadata"]["name"]: set(map(images.full_name, dig(item, "status", "summary", "images") or []))
-        for item in kube.all(ARGO, "Application")
-    }
-    for one in fields.applications(LAB, recall("project")):
-        named = skipping.images([one.rendered.objects, one.rendered.upstream and one.rendered.values])
-        found[one.name] = found.get(one.name, set()) | set(named)
+    deployed = {item["metadata"]["name"]: item for item in kube.all(ARGO, "Application")}
+    files = {one.name: one.rendered for one in fields.applications(LAB, recall("project"))}
+    all_objects = [item for rendered in files.values() for item in rendered.objects]
+    found = {}
+    for name in sorted(deployed.keys() | files.keys()):
+        item, rendered = deployed.get(name) or {"metadata": {"name": name}}, files.get(name)
+        names = set(map(images.full_name, dig(item, "status", "summary", "images") or []))
+        if rendered:
+            names |= set(skipping.images([rendered.objects, rendered.upstream and rendered.values]))
+        own_hooks = hooks.of(item, rendered.objects if rendered else [])
+        found[name] = Application(names, own_hooks, set(hooks.followed_images(item, all_objects)))
     return found
 
 
@@ -82,10 +95,10 @@ def deliver(kube: Kube, project: Project) -> None:
     with remembered("own images") as known, remembered("replaced") as replaced:
         replaced.clear()
         changed = [name for name in wanted | known if dig(wanted, name, "version") != dig(known, name, "version")]
-        applications, present = (of_applications(kube), in_use(kube)) if changed else ({}, set())
+        applications, present = (read_applications(kube), in_use(kube)) if changed else ({}, set())
         for pattern in changed:
             used = sorted(name for name in present if covers(pattern, name))
-            coming = {name for names in applications.values() for name in names if covers(pattern, name)}
+            coming = {name for one in applications.values() for name in one.images if covers(pattern, name)}
             names = sorted({*used, *coming, *(dig(known, pattern, "names") or [])})
             before = id_of(node, used[0]) if used else None
             if before and pattern not in known:
@@ -97,21 +110,23 @@ def deliver(kube: Kube, project: Project) -> None:
                 images.tag(project.nodes, kept("earlier", pattern), kept("own", pattern), *names)
             after = id_of(node, kept("own", pattern))
             if before != after:
-                users = [name for name, own in applications.items() if not own.isdisjoint(names)]
-                replaced[pattern] = {"before": before, "after": after, "names": names, "applications": users}
-                begin_release(kube, set(names), users)
+                replaced[pattern] = {"before": before, "after": after} | begin_release(kube, names, applications)
 
 
-def begin_release(kube: Kube, names: set[str], applications: list[str]) -> None:
+def begin_release(kube: Kube, names: list[str], applications: dict[str, Application]) -> Object:
     """Notes the syncs that are owed, and the pods that must go, each with its workload's template as it is now."""
+    users = {name: one for name, one in applications.items() if not one.images.isdisjoint(names)}
+    updated = [name for name, one in users.items() if not one.followed.isdisjoint(map(images.repository, names))]
     with remembered("refreshed") as refreshed:
         for item in kube.all(ARGO, "Application"):
-            if item["metadata"]["name"] in applications and item["metadata"]["uid"] in refreshed:
+            if item["metadata"]["name"] in updated and item["metadata"]["uid"] in refreshed:
                 refreshed[item["metadata"]["uid"]]["owesSync"] = True
     owners = workloads(kube)
     with remembered("outdated pods") as outdated:
-        for pod in filter(lambda pod: is_lasting(pod) and names & names_in(pod), kube.all("v1", "Pod")):
+        for pod in filter(lambda pod: is_lasting(pod) and {*names} & names_in(pod), kube.all("v1", "Pod")):
             outdated[pod["metadata"]["uid"]] = digest(dig(owner_of(pod, owners), "spec", "template"))
+    held_back = {name: one.hooks for name, one in users.items() if one.hooks and name not in updated}
+    return {"names": names, "applications": list(users), "hooks": held_back}
 
 
 def is_lasting(pod: Object) -> bool:
@@ -160,17 +175,22 @@ def replace_pods(kube: Kube, pods: list[Object], findings: Findings) -> None:
             findings.waiting.append(f"the pod {name_of(pod)} still has the old image")
 
 
+def awaits_sync(item: Object) -> bool:
+    """Whether a hook may still run before the new pods do. Any Application may be the root of one with hooks."""
+    is_owed = dig(recall("refreshed"), item["metadata"]["uid"], "owesSync") and not hooks.are_held_back(item)
+    return is_refreshing(item) or item["kind"] == "Application" and (bool(is_owed) or not is_synced(item))
+
+
 def advance(kube: Kube, project: Project, items: list[Object], pods: list[Object], findings: Findings) -> None:
     """Takes the next step of a release."""
     if not recall("own images") and not recall("outdated pods"):
         return
     findings.waiting += [f"the pods with {name} are starting" for name in name_new_tags(kube, project, pods)]
-    refreshed = recall("refreshed")
-    awaited = [one for one in items if dig(refreshed, one["metadata"]["uid"], "owesSync") and not project.skips(one)]
+    awaited = [one for one in items if not project.skips(one) and awaits_sync(one)]
     if not awaited:
         replace_pods(kube, pods, findings)
     elif recall("outdated pods"):
-        findings.waiting.append(f"{awaited[0]['metadata']['name']}: its sync with the new image has not ended")
+        findings.waiting.append(f"{awaited[0]['metadata']['name']}: Argo CD has not synced it yet")
 
 
 def users(kube: Kube, replacement: Object, names: set[str]) -> Iterator[str]:
@@ -183,10 +203,22 @@ def users(kube: Kube, replacement: Object, names: set[str]) -> Iterator[str]:
     yield from (f"Application {name}" for name in replacement["applications"])
 
 
-def report(kube: Kube) -> Object:
-    """What the last deployment has replaced, and the names of all images that the cluster uses."""
+def hooks_left_out(kube: Kube, project: Project) -> dict[str, list[str]]:
+    """For each Application that the last release has not had synced, its hooks."""
+    held_back = {name: own for one in recall("replaced").values() for name, own in one.get("hooks", {}).items()}
+    found = {}
+    for item in kube.all(ARGO, "Application") if held_back else ():
+        name, last = item["metadata"]["name"], recall("refreshed").get(item["metadata"]["uid"], {})
+        has_synced = sync.is_whole(last_operation(item, last.get("outdated")))
+        if name in held_back and not has_synced and not project.skips(item):
+            found[name] = held_back[name]
+    return found
+
+
+def report(kube: Kube, project: Project) -> Object:
+    """What the last deployment has replaced and left out, and the names of all images that the cluster uses."""
     replaced = []
     for pattern, one in recall("replaced").items():
         names = {*one["names"], *(dig(recall("own images"), pattern, "names") or [])}
         replaced.append(one | {"name": pattern, "users": list(users(kube, one, names))})
-    return {"replaced": replaced, "inUse": sorted(in_use(kube))}
+    return {"replaced": replaced, "inUse": sorted(in_use(kube)), "hooksLeftOut": hooks_left_out(kube, project)}

@@ -2,7 +2,7 @@
 
 import time
 
-from . import repositories
+from . import hooks, repositories
 from .kube import Conflict, Kube, Object, dig, mappings
 from .project import ARGO, Project, digest, remembered
 from .status import REFRESH, attempt, deployed, is_refreshing, is_synced, last_operation
@@ -74,7 +74,8 @@ def take_step(kube: Kube, project: Project, item: Object, last: Object) -> None:
         if has_run_hooks(item, operation):
             last["owesSync"] = False
         is_idle = not item.get("operation") and operation.get("phase") in (None, "Succeeded")
-        if needs_sync(item, last["outdated"]) or last["owesSync"] and is_idle and is_synced(item):
+        is_owed = last["owesSync"] and not hooks.are_held_back(item)
+        if needs_sync(item, last["outdated"]) or is_owed and is_idle and is_synced(item):
             start_sync(kube, item)
         wake_for_missed_sync(kube, item, last)
 
@@ -88,11 +89,16 @@ def wake_for_missed_sync(kube: Kube, item: Object, last: Object) -> None:
         last["askedAt"] = time.time()
 
 
+def is_whole(operation: Object) -> bool:
+    """A sync that only heals some objects runs no hook."""
+    return bool(operation) and not dig(operation, "operation", "sync", "resources")
+
+
 def has_run_hooks(item: Object, operation: Object) -> bool:
-    """Whether a sync of the current commit has succeeded. One that only heals some objects runs no hook."""
+    """Whether a sync of the current commit has succeeded."""
     key = "revisions" if dig(item, "spec", "sources") else "revision"
     is_current = dig(operation, "syncResult", key) == dig(item, "status", "sync", key)
-    return operation.get("phase") == "Succeeded" and is_current and not dig(operation, "operation", "sync", "resources")
+    return operation.get("phase") == "Succeeded" and is_current and is_whole(operation)
 
 
 def end_sync(kube: Kube, item: Object) -> bool:

@@ -185,6 +185,30 @@ kind: PersistentVolumeClaim
 metadata: {name: early, annotations: {argocd.argoproj.io/sync-wave: "-1"}}
 spec: {storageClassName: local-path, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 """
+SHARED_FOLDER = """apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: shared}
+spec: {storageClassName: local-path, accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
+"""
+CUSTOM_DNS = """apiVersion: v1
+kind: ConfigMap
+metadata: {name: coredns-custom, namespace: kube-system}
+data:
+  home.server: |
+    home.test:53 {
+      hosts {
+        10.77.0.1 nas.home.test
+      }
+    }
+"""
+WILDCARD = """apiVersion: traefik.io/v1alpha1
+kind: IngressRoute
+metadata: {name: teams}
+spec:
+  entryPoints: [websecure]
+  routes: [{kind: Rule, match: "Host(`*.teams.acme.test`)", services: [{name: links, port: 4567}]}]
+  tls: {}
+"""
 BALANCER = """apiVersion: v1
 kind: Service
 metadata: {name: outside}
@@ -236,6 +260,13 @@ def with_port(chart, route, service, old, new):
 
 def with_claim(context):
     return NOTICE.replace("---\n", CLAIM, 1).replace(CONTAINERS, f"      securityContext: {context}\n{CONTAINERS}")
+
+
+def like_initdb(mount, first="true"):
+    """An app that begins only in an empty folder."""
+    check = f"{first}; [ -e /pages/made ] || ! ls -A /pages | grep . || exit 1; touch /pages/made; echo open"
+    text = with_claim("{}").replace("echo open", check).replace("mountPath: /pages", mount)
+    return text.replace("  selector:", "  strategy: {type: Recreate}\n  selector:", 1)
 
 
 def shop_starts_with(script):
@@ -435,6 +466,20 @@ CHANGES = {
     "beyond-defaults": [
         *app("notice", text=with_claim("{runAsUser: 1000}")),
         ("notice/more.yaml", None, "---\n".join([EARLY_CLAIM, BALANCER, BORROWED])),
+    ],
+    "top-of-volume": app("notice", text=like_initdb("mountPath: /pages")),
+    "shared-folder": [(LINKS + "shared.yaml", None, SHARED_FOLDER)],
+    "wildcard-host": [(LINKS + "teams.yaml", None, WILDCARD)],
+    "second-hosts": [(LINKS + "dns.yaml", None, CUSTOM_DNS + "  nas.override: hosts /etc/hosts\n")],
+    # The app starts only once CoreDNS knows the name.
+    "within-defaults": [
+        *app(
+            "notice",
+            text=like_initdb(
+                "mountPath: /pages, subPath: data", "until nslookup -type=a nas.home.test.; do sleep 1; done"
+            ),
+        ),
+        ("notice/more.yaml", None, CUSTOM_DNS),
     ],
     "with-fs-group": app("notice", text=with_claim("{runAsUser: 1000, fsGroup: 1000}")),
 }

@@ -39,6 +39,8 @@ def test_a_claim_with_its_class_and_its_deployment():
             "namesItsClass": False,
             "size": "1Gi",
             "isShared": False,
+            "accessModes": ["ReadWriteOnce"],
+            "hasOwnVolume": False,
             "hasSelector": False,
             "step": FIRST_STEP,
             "users": [user | {"writers": [0], "initWriters": []}],
@@ -101,3 +103,33 @@ def test_services_routes_and_budgets():
 def test_of_the_values_for_traefik_only_an_option_is_printed():
     found = read(thing("HelmChartConfig", "traefik", spec={"valuesContent": "allowCrossNamespace: true\ntoken: hush"}))
     assert found["optionsOfTraefik"] == ["allowCrossNamespace"] and "hush" not in str(found)
+
+
+@pytest.mark.parametrize(
+    ("annotations", "spec", "is_own"),
+    [
+        ({}, {}, True),
+        ({"pv.kubernetes.io/provisioned-by": "folders"}, {}, False),
+        ({}, {"claimRef": {"namespace": "shop", "name": "other"}}, False),
+        ({}, {"accessModes": ["ReadWriteOnce"]}, False),
+    ],
+)
+def test_a_volume_that_was_made_by_hand_for_a_claim(annotations, spec, is_own):
+    spec = {"storageClassName": "longhorn", "accessModes": ["ReadOnlyMany"]} | spec
+    volume = thing("PersistentVolume", "nas", metadata={"annotations": annotations}, spec=spec)
+    assert read(claim("ReadOnlyMany"), volume)["claims"][0]["hasOwnVolume"] == is_own
+
+
+def test_of_a_route_only_fields_and_hosts_are_printed():
+    rule = {"match": "Host(`*.a.test`) && Header(`Key`, `hush`)", "services": [{"strategy": "hrw"}]}
+    annotation = "traefik.ingress.kubernetes.io/service.middlewares"
+    service = thing("Service", "a", metadata={"annotations": {annotation: "hush"}}, spec={})
+    found = read(thing("IngressRoute", "a", spec={"routes": [rule]}), service)
+    assert [(one["hosts"], one["fields"]) for one in found["routes"]] == [
+        (
+            ["*.a.test"],
+            ["spec.routes", "spec.routes.match", "spec.routes.services", "spec.routes.services.strategy=hrw"],
+        ),
+        ([], [annotation]),
+    ]
+    assert "hush" not in str(found)

@@ -124,3 +124,19 @@ def test_a_probe_is_judged_as_the_kubelet_does(port, action, error):
 def test_a_probe_fails_with_the_wrong_scheme(port):
     probe = {"kind": "httpGet", "host": "127.0.0.1", "port": port, "path": "/healthz", "scheme": "HTTPS"}
     assert "ssl" in kubelet_probe.error_of(probe, 1) or "timed out" in kubelet_probe.error_of(probe, 1)
+
+
+@pytest.mark.parametrize(
+    ("strategy", "steps"),
+    [
+        ("RollingUpdate", ["rollout restart statefulset/shop", "rollout status statefulset/shop"]),
+        ("OnDelete", ["delete pods shop-0"]),
+    ],
+)
+def test_how_the_pods_of_a_workload_are_replaced(strategy, steps):
+    workload = {"kind": "StatefulSet", "metadata": META, "spec": {"updateStrategy": {"type": strategy}}}
+    pods = [
+        {"metadata": META | {"name": f"{name}-0", "ownerReferences": [{"kind": "StatefulSet", "name": name}]}}
+        for name in ("shop", "cache")
+    ]
+    assert workloads.restart_of(workload, pods) == [["--namespace=shop", *step.split()] for step in steps]

@@ -44,14 +44,34 @@ struct ChangedAppsTests {
     }
 
     @Test(arguments: [
-        (["Deployment links/links", "CronJob links/links-backup", "Application links"], true),
-        (["Deployment shop/shop", "CronJob links/links-backup"], false), (["StatefulSet links/cache"], false),
-        (["Deployment links/links", "Application links", "Application shop"], false),
+        (
+            ["Deployment shop/shop", "CronJob links/links-backup", "Application links", "Application shop"],
+            ["shop/shop"]
+        ),
+        (["StatefulSet links/cache", "DaemonSet kube-system/agent"], ["kube-system/agent", "links/cache"]),
+        (["Deployment shop/shop", "Pod shop/of-an-operator"], nil),
     ])
-    func `a new image is a change of one app unless another one shares it`(users: [String], isOfOneApp: Bool)
+    func `a new image gives new pods to its users in any namespace`(users: [String], renewed: [String]?)
         async throws
     {
-        #expect(try await (apps(users: users) != nil) == isOfOneApp)
+        #expect(try await apps(of: "release-ok-page", users: users)?.deployments == renewed)
+    }
+
+    @Test(arguments: [("image", true), ("command", false)])
+    func `a new tag of an init container is only a new image`(field: String, isFast: Bool) async throws {
+        let found = try await apps(
+            of: "release-ok-page", users: ["Deployment shop/shop"],
+            after: {
+                $0.set(
+                    "spec.template.spec.initContainers[wait].\(field)", to: "1", in: "Deployment shop/shop")
+            })
+        #expect((found != nil) == isFast)
+    }
+
+    @Test func `a release runs each job that uses its image`() async throws {
+        let change = try #require(try await ReplayTests.record("release-ok-page").change)
+        #expect(change.renewed == ["shop/shop"] && change.unaffectedJobs.isEmpty)
+        #expect(change.savedAfter?.jobs.map(\.name).sorted() == ["links/links-backup", "shop/shop-backup"])
     }
 
     @Test(arguments: [

@@ -22,7 +22,7 @@ struct HazardsTests {
         let claim = Objects.Claim(
             name: "shop/data", storageClass: storageClass, size: size, isShared: isShared, step: step,
             users: users)
-        return Objects(claims: [claim], classes: ["local-path": .init(provisioner: "folders")])
+        return Objects(claims: [claim], classes: ["local-path": .init(provisioner: "rancher.io/local-path")])
     }
 
     private static func claimOfDefaultClass(size: String) -> Objects {
@@ -30,6 +30,29 @@ struct HazardsTests {
         objects.claims[0].namesItsClass = false
         objects.claims.append(.init(name: "shop/other", storageClass: "longhorn", size: "1Gi"))
         return objects
+    }
+
+    private static func claim(
+        _ mode: String, of provisioner: String?, named name: String = "fast", hasSelector: Bool = false,
+        hasOwnVolume: Bool = false
+    ) -> Objects {
+        let claim = Objects.Claim(
+            name: "shop/data", storageClass: name, size: "1Gi", accessModes: [mode],
+            hasOwnVolume: hasOwnVolume,
+            hasSelector: hasSelector)
+        return Objects(claims: [claim], classes: provisioner.map { [name: .init(provisioner: $0)] } ?? [:])
+    }
+
+    private static func route(
+        _ name: String = "a", setting field: String = "spec.tls", host: String = "a.test"
+    )
+        -> Objects
+    {
+        Objects(routes: [
+            .init(
+                kind: "IngressRoute", namespace: "shop", name: name, targets: [], fields: [field],
+                hosts: [host])
+        ])
     }
 
     private static func balancers(_ ports: Int...) -> Objects {
@@ -60,6 +83,25 @@ struct HazardsTests {
             Objects(), claim("local-path", step: .init(phase: -1), of: deployment()),
             "wave of claim shop/data"
         ),
+        "a shared folder": (
+            Objects(), claim("ReadWriteMany", of: "rancher.io/local-path"), "ReadWriteMany of claim shop/data"
+        ),
+        "many readers": (
+            Objects(), claim("ReadOnlyMany", of: "driver.longhorn.io"), "ReadOnlyMany of claim shop/data"
+        ),
+        "many readers of Longhorn's own class": (
+            Objects(), claim("ReadOnlyMany", of: nil, named: "longhorn"), "ReadOnlyMany of claim shop/data"
+        ),
+        "a selector": (
+            Objects(), claim("ReadWriteOnce", of: "rancher.io/local-path", hasSelector: true),
+            "selector of claim shop/data"
+        ),
+        "a wildcard": (Objects(), route(host: "*.a.test"), "wildcard host of IngressRoute shop/a"),
+        "a parent": (Objects(), route(setting: "spec.parentRefs"), "spec.parentRefs of IngressRoute shop/a"),
+        "a middleware of a service": (
+            route(setting: "spec.routes.middlewares"), route(setting: "spec.routes.services.middlewares"),
+            "spec.routes.services.middlewares of IngressRoute shop/a"
+        ),
         "Traefik's port": (Objects(), balancers(80), "load balancer of Service shop/a"),
         "a taken port": (balancers(25), balancers(25, 25), "load balancer of Service shop/b"),
         "another namespace": (
@@ -85,6 +127,21 @@ struct HazardsTests {
         ),
         "the same wave": (Objects(), claim("local-path", step: early, of: deployment(step: early))),
         "an early wave on Longhorn": (Objects(), claim(step: early, of: deployment())),
+        "many writers on Longhorn": (Objects(), claim("ReadWriteMany", of: "driver.longhorn.io")),
+        "one pod on a folder": (Objects(), claim("ReadWriteOncePod", of: "rancher.io/local-path")),
+        "a class that is only named like Longhorn": (
+            Objects(), claim("ReadOnlyMany", of: "nfs.csi.k8s.io", named: "longhorn-backups")
+        ),
+        "a volume that was made by hand": (
+            Objects(),
+            claim("ReadWriteMany", of: "rancher.io/local-path", hasSelector: true, hasOwnVolume: true)
+        ),
+        "a middleware of a route": (Objects(), route(setting: "spec.routes.middlewares")),
+        "an old strategy": (Objects(), route(setting: "spec.routes.services.strategy=p2c")),
+        "any name of a connection": (Objects(), route(host: "*")),
+        "a Traefik that the base shows to be newer": (
+            route("a", host: "*.a.test"), route("b", host: "*.b.test")
+        ),
         "a free port": (Objects(), balancers(25)),
         "another load balancer": (balancers(80), balancers(80, 443)),
         "an option that the base needs": (

@@ -14,8 +14,9 @@ extension ProfileChange {
     }
 
     package func runHooks(of applications: [String], in sandbox: Sandbox) async throws {
-        try await HookSync(health: after.health)?
-            .sync(applications, in: after.testbed(in: sandbox), within: after.manifest.settle)
+        let hookSync =
+            after.gitOps.map { HookSync(namespace: $0.settings.namespace) } ?? HookSync(health: after.health)
+        try await hookSync?.sync(applications, in: after.testbed(in: sandbox), within: after.manifest.settle)
     }
 
     package func workloads(in sandbox: Sandbox) async throws -> WorkloadReading {
@@ -32,18 +33,14 @@ extension ProfileChange {
         throw DrillError("neither the operator's side nor a machine has kubectl and a kubeconfig")
     }
 
-    package func replacePods(of deployments: [String], in sandbox: Sandbox) async throws {
+    package func replacePods(of names: [String], in sandbox: Sandbox) async throws {
         let testbed = try before.testbed(in: sandbox)
         let reading = try await workloads(in: sandbox)
-        let limit = after.manifest.settle
-        for step in [["restart"], ["status", "--timeout=\(settling.components.seconds)s"]] {
-            for name in deployments.map({ $0.split(separator: "/") }) {
-                try await testbed.output(
-                    of: reading.kubectl + ["--namespace=\(name[0])", "rollout"] + step + [
-                        "deployment/\(name[1])"
-                    ],
-                    on: reading.place, timeout: limit + .seconds(15))
-            }
+        let steps = reading.restarts.filter { names.contains($0.name) }.map(\.steps)
+        // All workloads begin before any is awaited.
+        for step in steps.compactMap(\.first) + steps.flatMap({ $0.dropFirst() }) {
+            try await testbed.output(
+                of: reading.kubectl + step, on: reading.place, timeout: after.manifest.settle)
         }
     }
 

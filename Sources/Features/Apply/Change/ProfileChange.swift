@@ -98,6 +98,10 @@ package struct ProfileChange: Sendable {
         return try await gitOps.images(in: testbed).replaced
     }
 
+    func hooksLeftOut(in sandbox: Sandbox) async throws -> HooksLeftOut? {
+        try await HooksLeftOut(after.gitOps?.images(in: after.testbed(in: sandbox)).hooksLeftOut ?? [:])
+    }
+
     func report(on image: ReplacedImage) -> Verdict.ChangeReport.Image {
         let isGiven = after.images.contains { $0.files == nil && image.isOf($0) }
         return .init(name: image.name, before: image.before, after: image.after, isFromArchive: isGiven)

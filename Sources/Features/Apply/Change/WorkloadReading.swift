@@ -18,7 +18,15 @@ package struct WorkloadReading: Decodable, Sendable {
         package let request: String?
     }
 
+    /// How the pods of a workload are replaced.
+    struct Restart: Decodable, Sendable {
+        let name: String
+        /// The arguments of each `kubectl`; all but the first only wait.
+        let steps: [[String]]
+    }
+
     let workloads: [Workload]
+    let restarts: [Restart]
     /// The ids of the running containers.
     let containers: Set<String>
     let probes: [Probe]

@@ -70,6 +70,7 @@ struct ApplyChange: Phase {
             guard !replaced.isEmpty else { return }
             record.change?.images = replaced.map(change.report)
             record.change?.usersOfImages = replaced.flatMap(\.users)
+            record.change?.hooksLeftOut = try await change.hooksLeftOut(in: lab.system.sandbox)
         }
     }
 
@@ -220,7 +221,7 @@ extension CaseContext {
     ///   - isAStep: True if `body` applies the change; false if it only observes the lab.
     ///   - body: Returns what it has observed, or throws to fail the check.
     /// - Throws: A `DrillEnding` or an `EvidenceError` from `body`. The change is not to blame for these.
-    fileprivate func check(
+    func check(
         _ name: String, of change: ProfileChange, isAStep: Bool = false, _ record: inout CaseRecord,
         _ body: (inout CaseRecord) async throws -> String
     ) async throws {

@@ -23,8 +23,12 @@ struct WorkloadCheck: Check {
         let probes = workloads.trials.filter { $0.error != nil || !$0.wasTried }.map {
             WorkloadFinding(kind: .probe($0), wait: workloads.wait)
         }
-        let hazards = (workloads.hazards?.all ?? []).map {
-            WorkloadFinding(kind: .hazard($0), isInBase: $0.isInBase)
+        let hazards = (workloads.hazards?.all ?? []).map { hazard -> any CaseFinding in
+            guard let question = hazard.question, !hazard.isInBase else {
+                return WorkloadFinding(kind: .hazard(hazard), isInBase: hazard.isInBase)
+            }
+            return PlainFinding(
+                .doubt(check: question), .answers, "kubernetes: \(hazard.label)", hazard.detail)
         }
         return probes + hazards + leases + rollingUpdates
     }

@@ -11,6 +11,8 @@ package enum ClusterFault: Codable, Sendable, Hashable {
     case differingPods(page: String, statuses: [Int])
     /// The pod of a CronJob needs an object that does not exist or, unless `key` is empty, a key that it lacks.
     case stuckJob(job: String, kind: String, name: String, key: String)
+    /// CoreDNS does not start with the ConfigMap `coredns-custom`.
+    case refusedDNS(error: String)
 
     /// What `Sources/Python/gitops/faults.py` prints.
     package struct Reading: Decodable, Sendable {
@@ -20,6 +22,9 @@ package enum ClusterFault: Codable, Sendable, Hashable {
     }
 
     package var isDisabledRoute: Bool { if case .disabledRoute = self { true } else { false } }
+
+    /// Whether no wait can end it.
+    package var isFinal: Bool { if case .refusedDNS = self { true } else { false } }
 
     var isStuckJob: Bool { if case .stuckJob = self { true } else { false } }
 
@@ -51,6 +56,8 @@ package enum ClusterFault: Codable, Sendable, Hashable {
         case .stuckJob(let job, let kind, let name, let key):
             "CronJob \(job) cannot start its pod: \(kind) \(name) "
                 + (key.isEmpty ? "does not exist" : "has no key \(key)")
+        case .refusedDNS(let error):
+            "CoreDNS refuses the ConfigMap coredns-custom, so the cluster has no DNS after its next start: \(error)"
         }
     }
 }

@@ -41,6 +41,9 @@ package struct ClusterObjects: Codable, Sendable {
         var size: String
         /// Whether several nodes may write to it.
         var isShared = false
+        var accessModes: [String]?
+        /// Whether a volume was made for it by hand, so that it needs no provisioner.
+        var hasOwnVolume: Bool?
         var hasSelector = false
         var step = SyncStep()
         var users: [User] = []
@@ -69,12 +72,16 @@ package struct ClusterObjects: Codable, Sendable {
         var hasPort = false
     }
 
-    /// An Ingress, or an object of one of Traefik's own kinds.
+    /// An Ingress, an object of one of Traefik's own kinds, or a Service with Traefik's annotations.
     struct Route: Codable, Sendable {
         var kind: String
         var namespace: String
         var name: String
         var targets: [Target]
+        /// What it sets for Traefik, such as `spec.routes.priority` or the name of an annotation.
+        var fields: [String]?
+        /// The arguments of `Host` and `HostSNI` in its rules.
+        var hosts: [String]?
     }
 
     enum TraefikOption: String, Codable, Sendable {

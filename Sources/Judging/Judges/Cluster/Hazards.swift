@@ -8,6 +8,8 @@ struct Hazards: Sendable {
         /// The entry of `--may-differ`, without its place.
         let label: String
         let detail: String
+        /// What the user must find out, if production may well cope with it.
+        var question: String?
 
         var isInBase = false
     }
@@ -33,9 +35,9 @@ extension ClusterObjects {
     fileprivate func hazards(since base: ClusterObjects?) -> [Hazard] {
         var found = secondWriters + blockedDrains
         if isBuiltIn {
-            found += closedVolumes(isBase: base == nil)
+            found += closedVolumes(isBase: base == nil) + refusedClaims
             if let base { found += grownClaims(since: base) + earlyClaims(since: base) }
-            found += takenPorts + routesBeyondDefaults
+            found += takenPorts + routesBeyondDefaults + routesBeyondVersion
         }
         return found.map(\.label).distinct.compactMap { label in found.last { $0.label == label } }
     }
@@ -47,8 +49,35 @@ extension ClusterObjects {
             ? "longhorn" : claim.storageClass
     }
 
-    private func isLonghorn(_ storageClass: String) -> Bool {
-        (classes[storageClass]?.provisioner ?? storageClass).contains("longhorn")
+    private enum Provisioner: String {
+        case localPath = "rancher.io/local-path"
+        case longhorn = "driver.longhorn.io"
+
+        var accessModes: [String] {
+            ["ReadWriteOnce", "ReadWriteOncePod"] + (self == .longhorn ? ["ReadWriteMany"] : [])
+        }
+    }
+
+    /// Longhorn makes two classes by itself, so the lab has no object of them.
+    private func provisioner(of storageClass: String) -> Provisioner? {
+        if let known = classes[storageClass] { return Provisioner(rawValue: known.provisioner) }
+        return ["longhorn", "longhorn-static"].contains(storageClass) ? .longhorn : nil
+    }
+
+    private func isLonghorn(_ storageClass: String) -> Bool { provisioner(of: storageClass) == .longhorn }
+
+    /// Neither provisioner takes a selector.
+    private var refusedClaims: [Hazard] {
+        claims.filter { $0.hasOwnVolume == false }.flatMap { claim -> [Hazard] in
+            let own = storageClass(of: claim)
+            guard let provisioner = provisioner(of: own) else { return [] }
+            let modes = (claim.accessModes ?? []).filter { !provisioner.accessModes.contains($0) }
+            return (modes + (claim.hasSelector ? ["selector"] : [])).map { refused in
+                Hazard(
+                    key: "\(refused) of class \(own)", label: "\(refused) of claim \(claim.name)",
+                    detail: "is refused by the class \(own), so the claim stays pending")
+            }
+        }
     }
 
     /// A new disk of Longhorn belongs to root.
@@ -118,6 +147,18 @@ extension ClusterObjects {
                     key: "\(route.kind == "Ingress" ? "Ingress" : "CRD") \(option)",
                     label: "\(route.kind) \(route.namespace)/\(route.name)",
                     detail: "\(reason); k3s's Traefik drops such a route unless `\(option)` is set")
+            }
+        }
+    }
+
+    private var routesBeyondVersion: [Hazard] {
+        routes.flatMap { route in
+            route.needsOfNewerTraefik.map { need in
+                Hazard(
+                    key: "Traefik \(need)",
+                    label: "\(need) of \(route.kind) \(route.namespace)/\(route.name)",
+                    detail: "works with the lab's Traefik 3.7, but not with the 3.5.1 of k3s 1.34.3",
+                    question: "Check that production's Traefik has this")
             }
         }
     }

@@ -45,6 +45,7 @@ package struct ChangeRecord: Codable, Sendable {
     package var images: [Verdict.ChangeReport.Image]?
     /// What uses these images, such as `Deployment shop/shop`.
     package var usersOfImages: [String]?
+    package var hooksLeftOut: HooksLeftOut?
     /// True if the builds have shown that the change leaves production as it is.
     package var changesNothing: Bool?
     /// For each table in which a new statement deletes or overwrites, the changed file that has the statement.
@@ -55,7 +56,7 @@ package struct ChangeRecord: Codable, Sendable {
     }
     /// Kept records store the plan under this key.
     private var apps: ChangedApps?
-    /// The Deployments that have got new pods, in place of a reboot.
+    /// The workloads that have got new pods, in place of a reboot.
     package var renewed: [String]?
 
     /// The jobs that did not have to run again.

@@ -158,6 +158,12 @@ extension VerdictWriter {
         if record.mayQuoteBackup, wording.mayQuoteLab {
             objection = withheldChange?.withheld(objection, in: verdict) ?? objection.withheld
         }
+        // A hook that has not run takes no data away.
+        if complaint.result == .failed, complaint.cause != .survey,
+            let cause = record.change?.hooksLeftOut?.cause
+        {
+            objection.explanation.facts.append(cause)
+        }
         if complaint.result == .failed, let wayBack = ChangeReporter(judged)?.wayBack {
             objection.explanation = wayBack + objection.explanation
         }

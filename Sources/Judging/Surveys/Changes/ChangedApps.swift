@@ -1,10 +1,10 @@
-/// The apps of a cluster, if their own objects are all that a change has touched.
+/// The apps of a cluster, if their own objects and images are all that a change has touched.
 ///
 /// No boot depends on such a change, and it affects no job of another app. Anything that another namespace can use, or
-/// that is not known to be an app's own object, counts as more than that.
+/// that is not known to be an app's own object, counts as more than that. An image may have users in any namespace.
 package struct ChangedApps: Codable, Sendable, Equatable {
     package let namespaces: [String]
-    /// The Deployments whose pods may start differently, as `NAMESPACE/NAME`.
+    /// The workloads whose pods may start differently, as `NAMESPACE/NAME`.
     package let deployments: [String]
     /// Whether a migration has run too; no boot depends on its tables, but any job may read them.
     private let hasMigrated: Bool?
@@ -19,7 +19,11 @@ package struct ChangedApps: Codable, Sendable, Equatable {
         var deployments: Set<String> = []
         let all = effects.each
         hasMigrated = all.contains(where: \.isOfMigration) ? true : nil
-        for effect in all where !effect.isOfMigration {
+        func isOnlyNewTag(_ effect: Effect) -> Bool {
+            guard effect.kind != .removed, let object = NamespacedObject(effect.item) else { return false }
+            return usersOfImages.contains(object.title) && cluster.hasOnlyOtherImages(object)
+        }
+        for effect in all where !effect.isOfMigration && !isOnlyNewTag(effect) {
             guard effect.kind != .removed, let object = NamespacedObject(effect.item),
                 cluster.isOfAnApp(object.namespace), let affected = cluster.deployments(affectedBy: object)
             else { return nil }
@@ -34,17 +38,10 @@ package struct ChangedApps: Codable, Sendable, Equatable {
             namespaces.insert(object.namespace)
             deployments.formUnion(affected)
         }
-        // An image that several Applications or namespaces share is no part of one app.
-        let users = usersOfImages.filter { !$0.hasPrefix("Application ") }.map(NamespacedObject.init(titled:))
-        guard usersOfImages.count - users.count <= 1, Set(users.map { $0?.namespace }).count <= 1 else {
-            return nil
-        }
-        for user in users {
-            guard let user, cluster.isOfAnApp(user.namespace),
-                let affected = cluster.deployments(affectedBy: user)
-            else { return nil }
+        for title in usersOfImages where !title.hasPrefix("Application ") {
+            guard let user = NamespacedObject(titled: title), cluster.canRenew(user) else { return nil }
             namespaces.insert(user.namespace)
-            deployments.formUnion(affected)
+            if user.kind != "CronJob" { deployments.insert(user.name) }
         }
         guard !namespaces.isEmpty else { return nil }
         self.namespaces = namespaces.sorted()
@@ -112,6 +109,8 @@ private struct NamespacedObject {
         namespace = String(match.3)
     }
 
+    var title: String { "\(kind) \(name)" }
+
     var isOfRouting: Bool { kind.wholeMatch(of: /Ingress|\w+\.traefik\..+|HTTPRoute\..+/) != nil }
 }
 
@@ -147,16 +146,29 @@ private struct Cluster {
         }
     }
 
+    func hasOnlyOtherImages(_ object: NamespacedObject) -> Bool {
+        changedFields(of: object).allSatisfy { $0.hasSuffix("].image") || ChartVersions.isLabel($0) }
+    }
+
+    /// Whether it can get new pods without a boot; a pod of an operator, or of a paused Deployment, cannot.
+    func canRenew(_ object: NamespacedObject) -> Bool {
+        object.kind != "Pod" && after[object.title]?["spec.paused"] == nil
+    }
+
+    private func changedFields(of object: NamespacedObject) -> Set<String> {
+        let old = before[object.title] ?? [:]
+        let new = after[object.title] ?? [:]
+        return Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }
+    }
+
     /// Returns the Deployments whose pods need a new start to try an object; nil if only a boot can try it.
     func deployments(affectedBy object: NamespacedObject) -> [String]? {
         guard !altersWayToApp(object) else { return nil }
         switch object.kind {
         case "CronJob": return []
         case "Deployment":
-            let old = before["Deployment \(object.name)"] ?? [:]
-            guard let new = fields(ofDeployment: object.name) else { return nil }
-            let changed = Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }
-            return changed.contains { $0.contains(/initContainers|\.volume|\.host[A-Z]/) }
+            guard fields(ofDeployment: object.name) != nil else { return nil }
+            return changedFields(of: object).contains { $0.contains(/initContainers|\.volume|\.host[A-Z]/) }
                 ? nil : [object.name]
         case "ConfigMap", "Secret", "Service", "ServiceAccount":
             // Any pod of the namespace may read it, and each gets a variable for each Service.
@@ -171,7 +183,7 @@ private struct Cluster {
 
     /// Whether the clients in other namespaces may now find the app elsewhere; a new route takes nothing from them.
     private func altersWayToApp(_ object: NamespacedObject) -> Bool {
-        let title = "\(object.kind) \(object.name)"
+        let title = object.title
         guard object.kind == "Service" || (object.isOfRouting && before[title] != nil) else { return false }
         // Only a later survey has an address that Kubernetes has chosen.
         let specs = [before, after].map { fields in

@@ -6,6 +6,8 @@ package import Provisioning
 package struct HookSync: Sendable {
     private let namespace: String
 
+    package init(namespace: String) { self.namespace = namespace }
+
     /// Nil if no probe asks Argo CD.
     ///
     /// The built-in base has no such probe, and starts these syncs when it deploys.

@@ -30,9 +30,8 @@ struct FaultWait {
         faultySince = new.isEmpty ? nil : faultySince ?? now
         if let lasted = faultySince?.duration(to: now) {
             let unchanged = min(lasted / .seconds(1), findings.faults?.ageOfRoutes ?? 0)
-            if unchanged > Self.finalSeconds, new.contains(where: \.isDisabledRoute) {
-                findings.isCertain = true
-            }
+            let isDisabledForGood = unchanged > Self.finalSeconds && new.contains(where: \.isDisabledRoute)
+            if isDisabledForGood || new.contains(where: \.isFinal) { findings.isCertain = true }
             if findings.isCertain || lasted > grace || isLastLook { findings.hasFailed = true }
         }
         guard isSave else { return }

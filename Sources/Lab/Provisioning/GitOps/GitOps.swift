@@ -32,6 +32,8 @@ package struct GitOps: Sendable {
     package struct Images: Decodable, Sendable {
         package let replaced: [ReplacedImage]
         package let inUse: Set<String>
+        /// The hooks of each Application that uses a replaced image, and that was not synced.
+        package let hooksLeftOut: [String: [String]]
     }
 
     /// Why a rollout is followed, which decides what is checked beside the Applications and their pages.
