@@ -69,7 +69,7 @@ struct ChangedAppsTests {
     }
 
     @Test func `a release runs each job that uses its image`() async throws {
-        let change = try #require(try await ReplayTests.record("release-ok-page").change)
+        let change = try #require(try await ReplayTests.record("release-hook-deletes-orders").change)
         #expect(change.renewed == ["shop/shop"] && change.unaffectedJobs.isEmpty)
         #expect(change.savedAfter?.jobs.map(\.name).sorted() == ["links/links-backup", "shop/shop-backup"])
     }
