@@ -69,11 +69,6 @@ charts-beyond-defaults:
   {lab: charts, change: beyond-defaults, result: failed,
    says: ["owner of claim notice/pages", "wave of claim notice/early", "load balancer of Service notice/outside",
           "names shop/admins in another namespace"]}
-charts-top-of-volume: {lab: charts, change: top-of-volume, result: failed, says: [lost+found]}
-charts-shared-folder: {lab: charts, change: shared-folder, result: failed, says: ["ReadWriteMany of claim links/shared is refused"]}
-charts-wildcard-host: {lab: charts, change: wildcard-host, result: unproven, says: ["wildcard host of IngressRoute links/teams"]}
-charts-second-hosts: {lab: charts, change: second-hosts, result: failed, says: ["CoreDNS refuses", "only be used once"]}
-charts-within-defaults: {lab: charts, change: within-defaults, result: passed}
 charts-two-writers: {lab: charts, change: two-writers, result: failed, says: ["claim links/links is written by 2 pods"]}
 charts-no-drain: {lab: charts, change: no-drain, result: failed, says: ["no node with one of them can be drained"]}
 

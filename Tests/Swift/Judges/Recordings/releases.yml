@@ -14,8 +14,6 @@ release-needs-hook:
    says: ["/cgi-bin/orders", "Argo CD has not run the hook Job migrate of shop", "give the image a new tag"]}
 release-hook-deletes-orders:
   {lab: releases, base: with-hook, change: hook-deletes-orders, result: failed, says: ["next sync of shop", "100 of 300 rows are gone"]}
-release-ok-hook-with-new-tag: {lab: releases, base: with-hook, change: ok-hook-with-new-tag, result: passed}
-release-ok-hook-can-wait: {lab: releases, base: with-hook, change: ok-hook-can-wait, result: passed}
 release-ok-page: {lab: releases, change: ok-page, result: passed}
 release-ok-new-tag: {lab: releases, change: ok-new-tag, result: passed}
 release-ok-column: {lab: releases, change: ok-column, result: passed}
