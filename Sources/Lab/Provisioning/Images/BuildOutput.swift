@@ -27,6 +27,9 @@ struct BuildOutput {
         lines.reverse()
     }
 
+    /// Whether all steps are done, since Buildah then prints the image's id.
+    var hasImage: Bool { lines.last?.contains(/^[0-9a-f]{64}$/) == true }
+
     private static let noise = ["subprocess exited with status", "time=\"", "Trying to pull", "Resolving \""]
 
     /// Reads a line such as `[2/2] STEP 3/5: RUN make`.

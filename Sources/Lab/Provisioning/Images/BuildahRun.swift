@@ -82,8 +82,10 @@ struct BuildahRun {
         let reporting = Task {
             while true {
                 try await Task.sleep(for: .seconds(1))
-                guard let step = output(loggedIn: spec.log).step else { continue }
-                BringUp.noteObstacle("\(entry.file):\(step.line): \(step.summary)")
+                let output = self.output(loggedIn: spec.log)
+                guard let step = output.step else { continue }
+                let place = "\(entry.file):\(step.line): \(step.summary)"
+                BringUp.noteObstacle(output.hasImage ? "saving the image" : place)
             }
         }
         defer { reporting.cancel() }
