@@ -100,7 +100,7 @@ struct ImagesTests {
 
     @Test(arguments: [
         (["SECRET_KEY", "password"], [64, 8]), (["access-key", "secret-key"], [8, 8]),
-        (["secret-password"], [8]),
+        (["secret-password"], [8]), (["id", "secret"], [8, 8]),
     ])
     func `only a key that an app signs with gets a long stand-in`(keys: [String], lengths: [Int]) {
         #expect(keys.map { GitOpsDraft.standIn(for: $0, among: keys).count } == lengths)

@@ -178,10 +178,12 @@ struct GitOpsDraft {
         return NewProject.Result(choices: choices.flatMap(\.self), notes: notes.flatMap(\.self))
     }
 
-    /// An app may refuse to sign with a short key. Passwords and the keys of a bucket must be those of the lab's servers.
+    /// An app may refuse to sign with a short key.
+    ///
+    /// Passwords and the keys of a bucket must be those of the lab's servers.
     static func standIn(for key: String, among keys: [String]) -> String {
         let signs = key.contains(/(?i)secret/) && !key.contains(/(?i)pass/)
-        let isOfBucket = keys.contains { $0.contains(/(?i)access.?key|key.?id/) }
+        let isOfBucket = keys.contains { $0.contains(/(?i)access|id$|user/) }
         return signs && !isOfBucket
             ? "stand-in-for-a-key-that-has-to-be-as-long-as-64-characters-01234" : "stand-in"
     }
