@@ -13,7 +13,7 @@ enum GateDraft {
     private static let inChangedLines: [Sign] = [
         (
             "vault",
-            #"(?i)capabilities\s*=|\b(vault|bao) (policy|auth|secrets|write|operator)\b|sys/(policies|auth|mounts|seal)"#,
+            #"(?i)\bcapabilities\s*=\s*\[[\s"\\]*($|(read|create|update|patch|delete|list|sudo|deny)\b)|\b(vault|bao) (policy|auth|secrets|write|operator)\b|sys/(policies|auth|mounts|seal)"#,
             "a Vault policy, login, engine or seal"
         ),
         (
@@ -33,7 +33,7 @@ enum GateDraft {
         ("gitops", #"(?i)argoproj\.io|\bargocd\b|kustomization|fluxcd"#, "what a reconciler applies"),
         (
             "dns",
-            #"(?i)\bnameserver\b|resolv\.conf|\bIN\s+(SOA|A|AAAA|CNAME|MX|NS|TXT)\b|cloudflare_(dns_)?(record|zone)"#,
+            #"(?i)\bnameserver\b|resolv\.conf|(?-i:\bIN\s+(SOA|A|AAAA|CNAME|MX|NS|TXT)\b)|cloudflare_(dns_)?(record|zone)"#,
             "a name, a zone, or which server is asked"
         ),
         (

@@ -17,6 +17,9 @@ struct GateDraftTests {
             "zone": ("$ORIGIN example.org.\nwww A 198.51.100.3\n", [.dns]),
             "ca.pem": ("-----BEGIN CERTIFICATE-----\nMII3\n", [.pki]),
             "migrations/0002_period.py": ("Check.objects.update(period=3)\n", [.postgres]),
+            "views.py": ("capabilities = []  # 3 of them, in a list\n", []),
+            "policy.yml": ("policy: |\n  path \"kv/3\" { capabilities = [\"read\"] }\n", [.vault]),
+            "records.j2": ("www IN A 198.51.100.3\n", [.dns]),
             "tasks.yml": ("- definition:\n    apiVersion: v1\n    kind: StorageClass\n- retries: 3\n", []),
         ]
         let repository = try UsersRepository()

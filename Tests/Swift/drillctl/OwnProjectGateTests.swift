@@ -31,6 +31,18 @@ import Testing
         try await shop.expectAccepted()
     }
 
+    @Test(arguments: [("docs/notes.md", false), ("docs/scripts/steps.md", true)])
+    func `a page that goes into an image is no change of the recovery`(path: String, isOfRunbook: Bool)
+        async throws
+    {
+        let shop = try Self.shopWithScripts()
+        try shop.edit(ShopSite.manifest, to: "images: {shop: .}\n")
+        try shop.site.git("tag", "--force", "base")
+        try shop.edit(path)
+        let said = try await shop.site.gate().out
+        #expect(said.contains("ansible: \(path)") && said.contains("recovery: ") == isOfRunbook, "\(said)")
+    }
+
     @Test func `words for people still are`() async throws {
         let shop = try Self.shopWithScripts()
         try shop.edit("docs/notes.md")

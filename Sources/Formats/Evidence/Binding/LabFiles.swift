@@ -75,7 +75,7 @@ package struct LabFiles {
     }
 
     /// The files in the contexts of the manifest's `images`, since a build may copy Markdown too.
-    private var sourcesOfImages: [String] {
+    package var sourcesOfImages: [String] {
         guard let manifest, let entries = try? manifest.anyMapping()["images"]?.entries() else { return [] }
         let contexts = entries.compactMap {
             try? ((try? $0.value.anyMapping()["context"]) ?? $0.value).string()

@@ -90,7 +90,10 @@ struct Classification: Sendable {
         of path: String, from matchingRules: [Rules.Rule], under configuration: GateConfiguration
     ) {
         for rule in matchingRules { addTouches(of: rule.classes, path: path, why: rule.why) }
-        if Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) {
+        guard Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) else { return }
+        if let classes = configuration.classesAsSourceOfImage(of: path) {
+            addTouches(of: classes, path: path, why: "the build of an image gets it")
+        } else {
             // A playbook might read this file, and so might the runbook.
             addTouches(
                 of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")

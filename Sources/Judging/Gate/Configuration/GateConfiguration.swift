@@ -116,6 +116,13 @@ package struct GateConfiguration: Sendable {
         return (profiles.values + profilesOfOtherRevision).contains { $0.isBound(to: path) }
     }
 
+    /// The classes of a file that each profile which is bound to it builds into an image; nil for any other file.
+    func classesAsSourceOfImage(of path: String) -> [ChangeClass]? {
+        let bound = (profiles.values + profilesOfOtherRevision).filter { $0.isBound(to: path) }
+        let classes = bound.compactMap { $0.classAsSourceOfImage(of: path) }
+        return clone == nil && !bound.isEmpty && classes.count == bound.count ? classes : nil
+    }
+
     /// Whether a file decides how changes are tested, so that a person must approve any edit of the file.
     ///
     /// Examples are the gate's rules, a CI workflow and a probe's script.

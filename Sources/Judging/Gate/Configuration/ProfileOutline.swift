@@ -14,6 +14,9 @@ struct ProfileOutline: Sendable {
     private let runbookPaths: [String]
     /// If one of these files changes, all drills of the profile must run again.
     private let boundPaths: Set<String>
+    private let sourcesOfImages: Set<String>
+    /// The class of what is deployed: `gitops` for a cluster, and otherwise `ansible`.
+    private let deployedClass: ChangeClass
     /// The files and folders that define the profile's tests, such as a probe's script.
     private let judgingPaths: [String]
 
@@ -28,6 +31,8 @@ struct ProfileOutline: Sendable {
         checks = files.checks()
         runbookPaths = Self.runbookFiles(namedIn: files.manifest).map(materials.plainPath)
         boundPaths = Set(files.binding().map(materials.path))
+        sourcesOfImages = Set(files.sourcesOfImages.map(materials.path))
+        deployedClass = (try? files.manifest?.anyMapping()["gitops"]) == nil ? .ansible : .gitops
         judgingPaths = files.needingApproval(with: checks).map(materials.plainPath)
     }
 
@@ -42,6 +47,11 @@ struct ProfileOutline: Sendable {
     func isBound(to path: String) -> Bool {
         boundPaths.contains(path) || path.lies(in: runbookPaths)
             || Material.allCases.contains { $0.includes(path, profile: materials) }
+    }
+
+    /// The class of a file that goes into an image, unless the runbook uses it; nil for any other file.
+    func classAsSourceOfImage(of path: String) -> ChangeClass? {
+        sourcesOfImages.contains(path) && !path.lies(in: runbookPaths) ? deployedClass : nil
     }
 
     func isJudged(by path: String) -> Bool { path.lies(in: judgingPaths) }
