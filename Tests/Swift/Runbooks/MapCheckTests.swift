@@ -167,4 +167,18 @@ import Testing
     func aDayIsInTheCalendarAndWrittenInFull(text: String, isDay: Bool) {
         #expect((Day(text) != nil) == isDay)
     }
+
+    @Test(arguments: [
+        (
+            waivers + "| lab | A | Down | stopped | vault | 5 min | 0 writes | - | - | - | - |\n",
+            "drill is in the table of waivers"
+        ),
+        ("| lab | A | no drill yet | 2027-01-31 |\n", "waiver is in the table of drills"),
+    ])
+    func `a row in the other table gets one error that says so`(end: String, words: String) {
+        let error = #expect(throws: RunbookError.self) {
+            try RecoveryMap(text: MapTests.header + end, name: "M.md")
+        }
+        #expect(error?.problems.map { $0.message.has(words) } == [true])
+    }
 }

@@ -17,13 +17,18 @@ struct RecoveryMapReader {
     /// A row with a wrong title is compared with each heading, and with each other row.
     private static let mostRows = 1_000
 
+    /// A drill's row may end before the columns that `drillctl map update` writes.
+    private static let requiredCells = 7
+
     private let name: String
     private let document: MarkdownDocument
+    private let source: SourceText
     private var problems: [RunbookProblem] = []
 
     init(text: String, name: String) {
         self.name = name
         document = MarkdownDocument(parsing: text)
+        source = SourceText(text)
     }
 
     mutating func read() throws(RunbookError) -> (rows: [RecoveryMap.Row], waivers: [RecoveryMap.Waiver]) {
@@ -62,6 +67,10 @@ struct RecoveryMapReader {
 
     private mutating func row(_ index: Int, _ table: MapTable<Column>) -> RecoveryMap.Row? {
         let line = table.line(of: index)
+        guard cellCount(at: line) != WaiverColumn.allCases.count else {
+            report(line, "this waiver is in the table of drills; move it to the table with \"waived until\"")
+            return nil
+        }
         let cells = table.cells(of: index)
         let before = problems.count
         func required(_ column: Column) -> String {
@@ -99,6 +108,11 @@ struct RecoveryMapReader {
     private mutating func waiver(_ index: Int, _ table: MapTable<WaiverColumn>) -> RecoveryMap.Waiver? {
         let line = table.line(of: index)
         let cells = table.cells(of: index)
+        if cellCount(at: line) >= Self.requiredCells, cells[.until].flatMap({ Day($0) }) == nil {
+            report(
+                line, "this drill is in the table of waivers; move it to the table with \"recovery budget\"")
+            return nil
+        }
         for column in WaiverColumn.allCases where cells[column] == nil {
             report(line, "\(column.rawValue) is empty; fill it in")
         }
@@ -110,6 +124,9 @@ struct RecoveryMapReader {
         else { return nil }
         return RecoveryMap.Waiver(line: line, profile: profile, section: section, until: until)
     }
+
+    /// How many cells a row has as it is written, since Markdown cuts or fills it to the width of its table.
+    private func cellCount(at line: Int) -> Int { TableLine(String(source.line(line))).cells.count }
 
     /// The parts of a cell; a repeated part is reported, and kept once.
     private mutating func list(
