@@ -50,6 +50,13 @@ package struct Step: Sendable, Hashable {
     /// The hosts that it logs in to, or that its commands name.
     package var hosts: [String] { blocks.flatMap { HostCheck.hosts(in: $0.script) } }
 
+    /// The names of the programs that it starts on the operator's side.
+    package var operatorPrograms: [String] {
+        guard let block, logins.isEmpty else { return [] }
+        return ShellScript(block.script).commands.map(Call.all).filter { !$0.contains(where: \.administers) }
+            .joined().filter { $0.place == .here }.map(\.name)
+    }
+
     /// Its block, and those of its logins.
     package var blocks: [Block] { logins.compactMap(\.block) + (block.map { [$0] } ?? []) }
 

@@ -112,7 +112,7 @@ import Testing
                     CLUSTER_RECOVERY.md:47  does-nothing: there is no step to follow; give it a shell block or an item
                 CLUSTER_RECOVERY.md:51  The power is back  not drillable (not played: 1 instruction)
                     54  operator  date …
-                    CLUSTER_RECOVERY.md:56  not played: the comment `## Lost` has no command
+                    CLUSTER_RECOVERY.md:56  not played: the comment `## Lost` has no command; if a person does it, set `manual`
                     CLUSTER_RECOVERY.md:51  title: no drill tests this section; give it a row in RECOVERY_MAP.md
                     CLUSTER_RECOVERY.md:53  markdown: the block opened by ```sh is not closed before another opens at line 58; close it with ```, or use a longer fence
                 RECOVERY_MAP.md:6  title: CLUSTER_RECOVERY.md has no section "The database is gone"; make the two titles match, or name the heading under `sections`

@@ -64,7 +64,9 @@ struct StructureTests {
         let one = try wild(text, isWhole: true)
         #expect(try one.messages(.title).contains { $0.hasPrefix("this is one of 3 numbered headings") })
         let suggested = try Suggestions.yaml(for: one.checked(), of: one.runbook).lines.dropFirst(2)
-        let all = try wild(text, suggested.map { $0.dropFirst(2) }.joined(separator: "\n"), isWhole: true)
+        let all = try wild(
+            text, suggested.filter { !$0.hasPrefix("#") }.map { $0.dropFirst(2) }.joined(separator: "\n"),
+            isWhole: true)
         #expect(try all.isDrillable() && all.typed() == ["date", "id", "uptime"])
     }
 

@@ -36,6 +36,9 @@ package struct SectionFinding: Sendable, Hashable {
     /// The kinds of findings that the settings accept, by line.
     var accepted: [Int: Set<RunbookFinding.Kind>] = [:]
 
+    /// Whether it is about a section of the runbook, and not about settings or a row of the map.
+    package var isOfSection: Bool { part == .section }
+
     /// The steps that any case plays.
     package var steps: [Step] {
         guard runs.count > 1 else { return runs.first ?? [] }

@@ -17,6 +17,8 @@ struct StepCheck {
     private var hostCheck = HostCheck()
     private var pathCheck: PathCheck
 
+    private static let manualWithAnswers = "manual: {minutes: 2, answers: [{prompt: PROMPT, type: [SECRET]}]}"
+
     init(section: Section, profile: CheckedProfile) {
         self.section = section
         self.profile = profile
@@ -52,8 +54,12 @@ struct StepCheck {
                 .manualStep, step.line,
                 "`does: \(action)` is unknown; it is one of \(known.sorted().joined(separator: ", "))")
         } else if step.role == .human, step.manual == nil, !played.contains(step.item) {
+            let asks = ShellScript(step.block?.script ?? "").commands.flatMap(Call.all).contains {
+                $0.question != nil
+            }
             report(
-                .manualStep, step.line, "human.yml has no entry for \"\(step.item)\"; add one")
+                .manualStep, step.line, "human.yml has no entry for \"\(step.item)\"; add one",
+                suggest: .rule(.prose, line: step.line, asks ? Self.manualWithAnswers : StepPlan.manual))
         }
     }
 
@@ -360,8 +366,7 @@ struct StepCheck {
         } else if step.role != .human, let question = calls.compactMap(\.question).first {
             report(
                 .needsPerson, line, "\(text) asks a person for \(question); set `manual`, with its `answers`",
-                suggest: .rule(
-                    .block, line: line, "manual: {minutes: 2, answers: [{prompt: PROMPT, type: [SECRET]}]}"))
+                suggest: .rule(.block, line: line, Self.manualWithAnswers))
         } else if !section.findings.on(line...line, by: \.line).contains(where: {
             $0.weight == .refused || $0.kind == .login
         }),

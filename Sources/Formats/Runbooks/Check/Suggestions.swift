@@ -1,27 +1,41 @@
+import Basics
+
 /// Writes the manifest lines that would resolve a check's findings.
 package enum Suggestions {
     /// A `runbook:` mapping with words in capitals to fill in.
     ///
     /// A line is commented out if it only resolves a note, skips a command whose program is missing, or turns off the
-    /// recovery itself.
+    /// recovery itself. What no setting resolves follows as comments.
     package static func yaml(for sections: [SectionFinding], of runbook: Runbook) -> String {
         var seen: Set<String> = []
         var groups: [String: [String]] = [:]
+        var others: [String] = []
         let findings = sections.flatMap { section in section.findings.map { (section, $0) } }
         for (section, finding) in findings.filter({ !$0.1.isNote }) + findings.filter(\.1.isNote) {
-            guard let suggestion = finding.suggestion else { continue }
+            let resolving = finding.suggestion.map { entries(for: $0, in: runbook.builder.outline) } ?? []
+            guard let suggestion = finding.suggestion, !resolving.isEmpty else {
+                if !finding.isNote || finding.isLeftOut {
+                    others.append("# \(section.file):\(finding.line): \(finding.message)")
+                }
+                continue
+            }
             let skips =
                 finding.kind == .missingProgram
                 && suggestion == .rule(.command, line: finding.line, "run: never")
                 || switchesOff(section, by: suggestion, in: runbook.builder.outline)
-            for (group, identity, text) in entries(for: suggestion, in: runbook.builder.outline)
-            where seen.insert(group + identity).inserted {
+            for (group, identity, text) in resolving where seen.insert(group + identity).inserted {
                 groups[group, default: []].append(
                     "\(finding.isNote || skips ? "# " : "")\(text)  # \(section.file):\(finding.line), \(finding.kind.rawValue)"
                 )
             }
         }
-        guard !groups.isEmpty else { return "# No setting would change what the check finds.\n" }
+        let rest = others.isEmpty ? [] : ["# No setting is suggested for these:"] + others.distinct
+        let lines = mapping(of: groups) + rest
+        return (lines.isEmpty ? ["# No setting is missing."] : lines).map { $0 + "\n" }.joined()
+    }
+
+    private static func mapping(of groups: [String: [String]]) -> [String] {
+        guard !groups.isEmpty else { return [] }
         var lines = [
             "# For profile.yml. Replace the words in capitals and review each `run`, which is a guess. Then check again.",
             "runbook:",
@@ -31,7 +45,7 @@ package enum Suggestions {
             guard let entries = groups[group] else { continue }
             lines += ["  \(group):"] + entries.map { "    " + $0 }
         }
-        return lines.map { $0 + "\n" }.joined()
+        return lines
     }
 
     static func entries(

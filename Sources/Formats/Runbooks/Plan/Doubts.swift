@@ -6,6 +6,8 @@ struct Doubts {
     private let entries: [StepPlan.Entry]
     private let rules: RuleBook
 
+    static let remedyForWarning = "set `run: never`, unless the drill must run it"
+
     /// - Parameter remarks: The titles and paragraphs; the entries have their own comments.
     init(about entries: [StepPlan.Entry], remarks: [Remark], in outline: Outline, rules: RuleBook) {
         self.entries = entries.filter { $0.step.block != nil }
@@ -24,6 +26,7 @@ struct Doubts {
                     && !labelled[cue, default: []].insert([parent?.line ?? 0, level ?? 0]).inserted
             }
             ask(remark, about: blocks, repeating: repeated)
+            if remark.isOnlyOptional, remark.isCertain(.optional) { askAboutOptional(remark, blocks: blocks) }
             guard remark.isOnlyCondition, remark.position != .apart else { continue }
             // Before the first step, a condition says when the whole section is needed.
             let start = parent?.line ?? 0
@@ -139,8 +142,51 @@ struct Doubts {
                 if Self.changesUntested(part(lines).script) {
                     report(remark, about: .command, at: command)
                 }
+            } else if remark.isOnlyOptional, remark.position == .comment {
+                let first = min(remark.line, command) - block.firstLine
+                let last = remark.subject.upperBound - block.firstLine
+                askAboutOptional(comment: remark, over: part(first...last).script)
             }
         }
+    }
+
+    // MARK: Optional steps
+
+    private mutating func askAboutOptional(_ remark: Remark, blocks: ArraySlice<StepPlan.Entry>) {
+        let isTitle = remark.position == .title
+        let changing = blocks.filter {
+            !$0.rule.decides && !$0.isMarked && Self.changesUntested($0.step.block?.script ?? "")
+        }
+        for entry in changing.prefix(isTitle ? 1 : .max) {
+            let line = isTitle ? remark.line : entry.line
+            report(optional: remark, about: isTitle ? .heading : .block, at: line, weight: .undrillable)
+        }
+    }
+
+    /// - Parameter text: The lines from the comment to the end of the next command.
+    private mutating func askAboutOptional(comment: Remark, over text: String) {
+        let between = text.lines.prefix(max(0, comment.subject.lowerBound - comment.line))
+        // Otherwise the comment is about a step that has no command, which `CommentedSteps` names.
+        guard !between.contains(where: { $0.trimmed.isEmpty || CommentedSteps.isDisabledCommand($0) }) else {
+            return
+        }
+        let signs = [comment.isCertain(.optional), Self.changesUntested(text)]
+        guard signs.contains(true) else { return }
+        report(
+            optional: comment, about: .command, at: comment.subject.lowerBound,
+            weight: signs.contains(false) ? .note : .undrillable)
+    }
+
+    /// A drill that plays an optional step does not show that the recovery works for an operator who skips it.
+    private mutating func report(
+        optional remark: Remark, about subject: StepRule.Subject, at line: Int, weight: RunbookFinding.Weight
+    ) {
+        let what = subject == .heading ? "what follows" : "the \(subject.rawValue)"
+        findings.append(
+            RunbookFinding(
+                weight, .alternative, line: line,
+                "\(what) always runs, although \(remark.text.quoted) makes it optional; say with `run` whether it should",
+                suggest: weight == .note ? nil : .rule(subject, line: line, "run: never")))
     }
 
     private mutating func report(
@@ -151,7 +197,7 @@ struct Doubts {
         let message =
             kind == .doNotRun
             ? "\(words.quoted) warns against \(subject == .heading ? "what follows" : "this \(subject.rawValue)"); "
-                + "set `run: never` or `run: always`"
+                + Self.remedyForWarning
             : "\(words.quoted) reads like an alternative, and would run after the one before it; "
                 + "give each its `cases`, or set `run: never` or `run: always`"
         findings.append(

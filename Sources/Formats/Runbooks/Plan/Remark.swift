@@ -32,6 +32,11 @@ struct Remark: Sendable {
     /// Whether the remark states a condition, and neither a warning nor an alternative.
     var isOnlyCondition: Bool { cues.has(.condition) && !cues.has(.warning) && !cues.has(.alternative) }
 
+    /// Whether the remark says that a step may be skipped, and nothing else that raises a question.
+    var isOnlyOptional: Bool {
+        cues.has(.optional) && ![.condition, .warning, .alternative].contains(where: cues.has)
+    }
+
     /// Whether the remark warns against doing a step at all; "Do not run this twice" does not if the step has `once`.
     func warns(against step: Step) -> Bool { cues.has(.warning) && !(cues.has(.once) && step.once != nil) }
 

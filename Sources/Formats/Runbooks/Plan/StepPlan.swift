@@ -28,6 +28,7 @@ struct StepPlan: Sendable {
     private let outline: Outline
     private let rules: RuleBook
     private let isWide: Bool
+    private let prohibitions: Prohibitions
     /// Maps each line of a manual step to that step's first line.
     private var manualLines: [Int: Int] = [:]
     /// Whether the last block that is typed has opened a database's client.
@@ -38,6 +39,8 @@ struct StepPlan: Sendable {
         self.rules = rules
         isWide = rules.settings.reading == .wide
         siblings = Siblings.all(in: outline, wording: rules.wording)
+        let remarks = Remark.all(in: outline, wording: rules.wording)
+        prohibitions = Prohibitions(in: outline, remarks: remarks, wording: rules.wording)
         let manual = rules.placed.filter { $0.rule.manual != nil }
         for one in manual {
             for line in one.lines { manualLines[line] = one.lines.lowerBound }
@@ -47,7 +50,6 @@ struct StepPlan: Sendable {
         planItemsWithoutBlocks(manual: manual)
         entries.sort { $0.step.position < $1.step.position }
         placeOnceRules()
-        let remarks = Remark.all(in: outline, wording: rules.wording)
         notePlaces(of: remarks)
         findings += Doubts(about: entries, remarks: remarks, in: outline, rules: rules).findings
         noteParallelWays()
@@ -60,7 +62,7 @@ struct StepPlan: Sendable {
             RunbookFinding(.refused, .markdown, line: $0.line ?? 1, $0.message)
         }
         findings += StrayCommands(outline: outline, rules: rules).findings(
-            besides: findings, played: entries.compactMap(\.step.block))
+            besides: findings, played: entries.compactMap(\.step.block), prohibitions: prohibitions)
         findings += excludedCommands() + stepsWithoutCommands()
         findings = (findings + rules.findings).inOrder
     }
@@ -120,7 +122,7 @@ struct StepPlan: Sendable {
         }
     }
 
-    private static let manual = "manual: {minutes: 5}"
+    static let manual = "manual: {minutes: 5}"
     private static let excluded = "not run: the settings say `run: never`"
 
     private static func withoutCommand(_ text: String) -> String {
@@ -183,6 +185,7 @@ struct StepPlan: Sendable {
 
     private mutating func leaveOut(_ block: CodeBlock, _ reading: BlockReading) {
         let first = (block.lines.first { !$0.trimmed.isEmpty } ?? "").quoted
+        let objection = prohibitions.objection(to: block.lines, in: .block, at: block.line)
         switch reading.nature {
         case .commands:
             report(
@@ -194,14 +197,16 @@ struct StepPlan: Sendable {
             let subject =
                 odd.first.map { "\(block.lines[$0].quoted) at line \(block.firstLine + $0)" } ?? first
             let message =
-                "not run: \(subject) may be a command or may be output; set `run: always` or `run: never`"
+                "not run: \(subject) may be a command or may be output; "
+                + (objection.map { "\($0.words), so set `run`" } ?? "set `run: always` or `run: never`")
             let remarks = odd.filter { Vocabulary.isOutput(block.lines[$0]) }.map {
                 RunbookFinding.Suggestion.rule(.command, line: block.firstLine + $0, "run: never")
             }
             let hasCommands =
                 !odd.isEmpty || block.lines.allSatisfy { Vocabulary.mayBeCommand($0.trimmed) && $0.has(" -") }
-            let suggestion = RunbookFinding.Suggestion.several(
+            let guess = RunbookFinding.Suggestion.several(
                 [.rule(.block, line: block.line, hasCommands ? "run: always" : "run: never")] + remarks)
+            let suggestion = objection == nil ? guess : objection?.suggestion
             if isWide {
                 report(.refused, .undecided, block.line, message, suggest: suggestion)
             } else {
@@ -210,7 +215,8 @@ struct StepPlan: Sendable {
         case .output:
             report(
                 .note, .notRun, block.line,
-                "not run: \(first) is treated as output; if it is typed, set `run: always`")
+                "not run: \(first) is treated as output; \(objection?.words ?? "if it is typed, set `run: always`")"
+            )
         case .data:
             // Any other data block is meant to be applied, saved or typed, so skipping it is an omission.
             let isOnlyShown =
@@ -255,34 +261,22 @@ struct StepPlan: Sendable {
         if let finding = FileContents(outline: outline).finding(for: block, typedAs: script) {
             findings.append(finding)
         }
-        noteLoneComments(of: block, script: script, lines: lines)
+        findings += CommentedSteps(in: block, typedAs: script, lines: lines, wording: rules.wording).findings
         if let info = block.info, rules.wording.cues(in: info).isCertain(.warning) {
             report(
                 rule.weight(ofDoubt: doubt), .doNotRun, block.line,
-                "its fence excludes this block; set `run: never` or `run: always`",
+                "its fence excludes this block; \(Doubts.remedyForWarning)",
                 suggest: .rule(.block, line: block.line, "run: never"))
         }
-        if isWide, lines.prefix(3).contains(where: { $0.hasPrefix("#!") }) {
+        let firstCommand = script.commands.first?.range.lowerBound ?? .max
+        if script.comments.contains(where: { $0.lowerBound < firstCommand && script.text($0).hasPrefix("#!") }
+        ) {
+            let objection = prohibitions.objection(to: lines, in: .block, at: block.line)
             report(
                 rule.weight(ofDoubt: doubt), .undecided, block.line,
                 "with its `#!` line, this may be the text of a file and not what is typed; "
-                    + "set `run: always` or `run: never`",
+                    + (objection?.words ?? "set `run: always` or `run: never`"),
                 suggest: .rule(.block, line: block.line, "run: never"))
-        }
-    }
-
-    /// Notes the comments between the commands of a block that have no command of their own.
-    private mutating func noteLoneComments(of block: CodeBlock, script: ShellScript, lines: [String]) {
-        guard let start = script.statements.first?.lines.upperBound else { return }
-        let comments = Set(script.comments.map { script.line(at: $0.lowerBound) })
-        for paragraph in lines.indices.split(whereSeparator: { lines[$0].trimmed.isEmpty }) {
-            guard let first = paragraph.first, first > start,
-                paragraph.allSatisfy({ comments.contains($0) && lines[$0].trimmed.hasPrefix("#") }),
-                lines[first].contains(where: \.isLetter), !rules.wording.cues(in: lines[first]).has(.output)
-            else { continue }
-            omit(
-                .instruction, .proseStep, block.firstLine + first,
-                "not played: the comment \(lines[first].quoted) has no command")
         }
     }
 
@@ -333,18 +327,38 @@ struct StepPlan: Sendable {
         } else if let command = commands.first ?? announcedCommand(among: typed, in: prose),
             !(prose.isMarked && hasBlock)
         {
-            let isMention = hasBlock || rule.manual != nil || rules.wording.cues(in: prose.text).has(.warning)
-            omit(
-                isMention ? nil : prose.isNumbered ? .step : .instruction, .inlineCommand, prose.line,
-                "not played: the inline command \(command.quoted)"
-                    + (hasBlock
-                        ? "; put it in a block if it is a step" : "; if it is a step, set `run: always`"),
-                suggest: hasBlock ? nil : .rule(.prose, line: prose.line, "run: always"))
+            leaveOut(inline: command, among: typed, in: prose, hasBlock: hasBlock)
         } else if !prose.isMarked, !prose.isReference, rule.manual == nil, isStep(prose, hasBlock: hasBlock) {
             omit(
                 prose.isNumbered ? .step : .instruction, .proseStep, prose.line,
                 Self.withoutCommand(prose.text),
                 suggest: .rule(.prose, line: prose.line, Self.manual))
+        }
+    }
+
+    private mutating func leaveOut(
+        inline command: String, among typed: [String], in prose: Prose, hasBlock: Bool
+    ) {
+        let forbidden = prohibitions.commands(forbiddenIn: prose)
+        let isMention =
+            hasBlock || forbidden.contains(command) || rules.rule(at: prose.line).manual != nil
+            || rules.wording.cues(in: prose.text).has(.warning)
+        let omission: RunbookFinding.Omission? = isMention ? nil : prose.isNumbered ? .step : .instruction
+        let what = "not played: the inline command \(command.quoted)"
+        if hasBlock {
+            omit(omission, .inlineCommand, prose.line, "\(what); put it in a block if it is a step")
+        } else if let other = forbidden.first, !forbidden.contains(command) {
+            // A setting for the paragraph would run both.
+            let remedy = "put it in a block if it is a step, since the text warns against \(other.quoted)"
+            omit(omission, .inlineCommand, prose.line, "\(what); \(remedy)")
+        } else if let objection = prohibitions.objection(to: typed, in: .prose, at: prose.line) {
+            omit(
+                omission, .inlineCommand, prose.line, "\(what); \(objection.words)",
+                suggest: isMention ? nil : objection.suggestion)
+        } else {
+            omit(
+                omission, .inlineCommand, prose.line, "\(what); if it is a step, set `run: always`",
+                suggest: .rule(.prose, line: prose.line, "run: always"))
         }
     }
 

@@ -4,7 +4,9 @@ struct StrayCommands {
     let rules: RuleBook
 
     /// A note for each stray command, unless its line already has a finding or is covered by a setting.
-    func findings(besides known: [RunbookFinding], played: [Block]) -> [RunbookFinding] {
+    func findings(besides known: [RunbookFinding], played: [Block], prohibitions: Prohibitions)
+        -> [RunbookFinding]
+    {
         let taken = Set(known.map(\.line) + outline.blocks.flatMap { $0.line...max($0.line, $0.lastLine) })
             .union(played.flatMap { $0.firstLine...max($0.firstLine, $0.lastLine) })
         var lastCommandLines: [Int: Int] = [:]
@@ -22,11 +24,18 @@ struct StrayCommands {
                 outline.blocks.on(prose.lines, by: \.line).isEmpty && lastCommandLine(of: prose) >= line
                     ? prose : nil
             }
+            let what = "not run: \(command.quoted) is part of the text"
+            if let prose, let objection = prohibitions.objection(to: [prose.text], in: .prose, at: prose.line)
+            {
+                return RunbookFinding(
+                    omitting: .instruction, .notRun, line: line, "\(what); \(objection.words)",
+                    suggest: objection.suggestion)
+            }
             let remedy =
                 prose == nil ? "put it in a fence if it is a step" : "if it is a step, set `run: always`"
             return RunbookFinding(
                 omitting: .instruction, .notRun, line: line,
-                "not run: \(command.quoted) is part of the text; \(remedy)",
+                "\(what); \(remedy)",
                 suggest: prose.map { .rule(.prose, line: $0.line, "run: always") })
         }
     }

@@ -24,9 +24,9 @@ struct Siblings: Sendable {
     }
 
     private mutating func findSequences(in outline: Outline, stepWords: Set<String>) {
-        var rows: [[(label: Label, number: Number)]] = []
+        var rows: [[(label: Label, number: StepNumber)]] = []
         for label in labels {
-            guard let number = Number(label.title, stepWords: stepWords) else { continue }
+            guard let number = StepNumber(label.title, stepWords: stepWords) else { continue }
             // A number may be repeated, as in "2a" and "2b", or a step may have been deleted.
             if let last = rows.last?.last?.number, last.word == number.word,
                 (0...2).contains(number.value - last.value)
@@ -52,12 +52,13 @@ struct Siblings: Sendable {
         let parts = labels.flatMap { label in
             outline.labels.on(label.lines, by: \.line).dropFirst().filter { $0.level != nil }.map(\.title)
         }
-        return Set(parts).count < parts.count || parts.contains { Number($0, stepWords: stepWords) != nil }
+        return Set(parts).count < parts.count
+            || parts.contains { StepNumber($0, stepWords: stepWords) != nil }
     }
 }
 
-/// The number with which a title begins: "2)", "Step 2:", or the last one of "3.2".
-private struct Number {
+/// The number with which a title or a comment begins: "2)", "Step 2:", or the last one of "3.2".
+struct StepNumber {
     /// The word before the number, such as "step".
     let word: String?
     let value: Int

@@ -14,6 +14,8 @@ enum Cue: String, Sendable, CaseIterable {
     /// The sentence is about the block before it.
     case above
     case warning
+    /// The command in backquotes that follows is forbidden: "Do not".
+    case prohibition
     /// The commands must not be repeated.
     case once
     /// The commands are a second way to do the same thing.
@@ -25,6 +27,8 @@ enum Cue: String, Sendable, CaseIterable {
     /// A title that names one of several whole recoveries: "Partial restore".
     case way
     case condition
+    /// The step may be skipped.
+    case optional
     /// The list after the sentence says what a command does: "The script will:".
     case description
     /// A person is to do something.
@@ -35,7 +39,7 @@ enum Cue: String, Sendable, CaseIterable {
     case command
     /// What follows is output.
     case output
-    /// The sentence only looks like a place or a label: "For example:".
+    /// The sentence only looks like a place, a label or a prohibition: "For example:".
     case unless
 }
 

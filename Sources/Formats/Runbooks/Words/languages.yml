@@ -65,6 +65,18 @@ english:
     ^ ❌|⛔|🚫|✗|✘|☠
     ^ wrong|bad|incorrect|danger|dangerous|destructive|deprecated|never ? $
     ^ don t $
+    ^ do not $
+    ^ ? ? avoid $
+    not|t|never do|use|type any|the following|of
+  prohibition: |
+    ^|but|so do not * $
+    ^|but|so don t * $
+    ^|but|so avoid * $
+    ^|but|so|and never * $
+    never runs|uses ? ? $
+    must|should not|never * $
+    instead of ? ? $
+    rather than ? ? $
   once: |
     not|t|never|cannot ? repeat|repeated|repeatable|rerun|redo|redone|retry|idempotent
     not|t|never|cannot ? re run
@@ -110,6 +122,13 @@ english:
     ^ quick|fast|automatic|automated|manual|full|complete|partial|selective ? recovery|restore|restoration
   condition: |
     ^ if
+  optional: |
+    ^ optional $|,|(|step !
+    ^ optionally !
+    (|, optional )|,|$ !
+    step is optional !
+    ^ optional
+    if needed|necessary|required|desired $|,|)
   description: |
     ^ it|this will ? ? ? $
     ^ the|this ? ? will ? ? ? $
@@ -133,6 +152,7 @@ english:
   unless: |
     ^ for example|instance|each|every|now|reference|details|more|this|that
     ^ on the other hand
+    not|t|never forget|hesitate|skip|omit
     ^ on success|failure|error|monday|tuesday|wednesday|thursday|friday|saturday|sunday
   placeholders: /path/to/ path/to/ x.x.x.x
 
@@ -185,6 +205,11 @@ french:
     détruit|efface|supprime ? ? ? données
     ^ ❌|⛔|🚫|✗|✘|☠
     ^ mauvais|mauvaise|faux|incorrect|interdit|danger|dangereux|destructif|obsolète ? $
+  prohibition: |
+    ^|mais ne|n ? ? pas|jamais * $
+    ^|mais jamais|évitez|éviter * $
+    au lieu de|d ? $
+    plutôt que|qu ? ? $
   once: |
     une seule fois
     qu une fois $|,|(|)|par|car
@@ -215,6 +240,10 @@ french:
     ^ restauration|récupération rapide|automatique|manuelle|complète|partielle
   condition: |
     ^ si
+  optional: |
+    ^|(|, facultatif|facultative|optionnel|optionnelle $|,|) !
+    ^ étape facultative|optionnelle !
+    si besoin|nécessaire $|,|)
   description: |
     ^ le|ce|cela|il ? va ? ? $
     ^ ce que fait
@@ -235,4 +264,6 @@ french:
   unless: |
     ^ pour le moment|détail
     ^ pour l instant
+    oubliez|oublier|hésitez ? pas
+    pas oublier|hésiter
   placeholders: /chemin/vers/ chemin/vers/ votre_ votre- aaaammjj aaaa-mm-jj
