@@ -15,11 +15,18 @@ package struct AnsibleConfiguration: Sendable {
 
     /// The value of a setting, in whichever section.
     ///
-    /// As in Ansible, the name is not case-sensitive.
+    /// As in Ansible, the name is not case-sensitive, and a value goes on in the indented lines below it.
     package subscript(key: String) -> String? {
-        (text ?? "").split(whereSeparator: \.isNewline).filter { $0.lowercased().hasPrefix(key) }
-            .compactMap { $0.wholeMatch(of: /(\w+)\s*[=:]\s*(.*?)(?:\s+;.*)?\s*/) }
-            .first { $0.1.lowercased() == key }.map { String($0.2) }
+        let lines = (text ?? "").split(whereSeparator: \.isNewline)
+        for index in lines.indices where lines[index].lowercased().hasPrefix(key) {
+            guard let setting = lines[index].wholeMatch(of: /(\w+)\s*[=:](.*)/), setting.1.lowercased() == key
+            else { continue }
+            let more = lines[(index + 1)...].filter { $0.prefixMatch(of: /\s*[#;]/) == nil }
+                .prefix { $0.first?.isWhitespace == true }
+            return ([setting.2] + more).map { $0.replacing(/\s+;.*/, with: "") }.joined(separator: " ")
+                .trimmingCharacters(in: .whitespaces)
+        }
+        return nil
     }
 
     /// The variables for a sandbox that has the profile's files in the folder `lab`.
@@ -49,6 +56,11 @@ package struct AnsibleConfiguration: Sendable {
         for key in ["ssh_args", "ssh_common_args", "ssh_extra_args"]
         where self[key]?.contains(/(?i)proxy|(^| )-[FJ]/) == true {
             values["ANSIBLE_\(key.uppercased())"] = "-o ControlPersist=60s"
+        }
+        // The sandbox's inventory is YAML, whichever plugins read production's.
+        if let own = self["enable_plugins"] {
+            let plugins: [Substring] = own.split { $0 == "," || $0.isWhitespace }
+            values["ANSIBLE_INVENTORY_ENABLED"] = (plugins + ["ansible.builtin.yaml"]).joined(separator: ",")
         }
         // Switch off the SOPS plugin, because its key never enters a sandbox either.
         if self["vars_plugins_enabled"]?.contains("sops") == true {
