@@ -9,7 +9,8 @@ package import Machines
 /// Everything that a sandbox needs from this host: what is there, and how to fix the rest.
 package struct HostReport: Sendable {
     /// The command that installs or downloads everything that can be set up automatically.
-    package static let setup = "make setup"
+    package static let setup = SubordinateIDs.setup
+    private static let setupWithVMs = "\(setup) --provider qemu"
 
     /// The checks, in the order of a bring-up.
     package let checks: [HostCheck]
@@ -17,16 +18,21 @@ package struct HostReport: Sendable {
     /// Whether a sandbox can run on this host.
     package var isGood: Bool { !checks.contains { $0.state == .missing } }
 
-    /// How to fix what is missing, each remedy once, `make setup` first.
-    package var remedies: [String] {
+    /// How to fix what is missing, each remedy once, the set-up first.
+    package func remedies(in checkout: Checkout?) -> [String] {
         var found: [String] = []
         for remedy in checks.filter({ $0.state == .missing }).compactMap(\.remedy)
         where !found.contains(remedy) {
             found.append(remedy)
         }
-        // A longer remedy may include another, as `make setup PROVIDER=qemu` does.
+        // A longer remedy may include another, as the set-up for VMs does.
         found = found.filter { one in !found.contains { $0 != one && $0.contains(one) } }
-        return found.filter { $0.hasPrefix(Self.setup) } + found.filter { !$0.hasPrefix(Self.setup) }
+        let spelt = [
+            Self.setup: checkout?.advice("setup", inClone: "setup"),
+            Self.setupWithVMs: checkout?.advice("setup --provider qemu", inClone: "setup PROVIDER=qemu"),
+        ].compactMapValues(\.self)
+        return (found.filter { $0.hasPrefix(Self.setup) } + found.filter { !$0.hasPrefix(Self.setup) })
+            .map { spelt[$0] ?? $0 }
     }
 
     /// Checks this host for one profile on one provider; it opens a namespace for a moment and changes nothing.
@@ -65,18 +71,18 @@ package struct HostReport: Sendable {
         let hasIDs = (try? SubordinateIDs.current()) != nil
         let ids: [HostCheck] = hasIDs ? [] : [.missing("subordinate user ids", "", remedy: setup)]
         let report = HostReport(checks: programs(for: profile, on: provider) + ids)
-        guard let remedy = report.remedies.first else { return }
+        guard let remedy = report.remedies(in: checkout).first else { return }
         let missing = report.checks.filter { $0.state == .missing }.map(\.name)
         throw DrillError(
             "this host is not set up: it lacks \(missing.inWords)",
-            next: "run `\(checkout.isSourceOfThisProgram ? remedy : "drillctl setup")`")
+            next: "run `\(remedy)`")
     }
 
     private static func programs(for profile: Profile, on provider: any Provider) -> [HostCheck] {
         let hasDownloads = profile.manifest.downloads != nil
         let usesVMs = provider.capabilities.contains(.ownKernel)
         return HostLook.programs(HostLook.neededByEveryLab + (hasDownloads ? HostLook.neededByDownloads : []))
-            + HostLook.programs(usesVMs ? HostLook.neededByVMs : [], remedy: "\(setup) PROVIDER=qemu")
+            + HostLook.programs(usesVMs ? HostLook.neededByVMs : [], remedy: setupWithVMs)
             + HostLook.missingLibraries
     }
 

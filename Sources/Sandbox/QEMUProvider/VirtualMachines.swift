@@ -22,7 +22,7 @@ package struct VirtualMachines: Provider {
         do {
             return [HostFinding("QEMU", seen: try await Architecture.host.programVersion())]
         } catch {
-            return [HostFinding("QEMU", seen: "\(error)", remedy: "make setup PROVIDER=qemu")]
+            return [HostFinding("QEMU", seen: "\(error)", remedy: "drillctl setup --provider qemu")]
         }
     }
 

@@ -144,6 +144,7 @@ import Testing
     func provesNothing(_ trace: String) {
         let error = #expect(throws: TraceError.self) { try SocketTrace(trace, host: "net:[1]") }
         #expect(
-            "\(String(describing: error))".contains("so it proves nothing; trace with Scripts/wall-trace.sh"))
+            "\(String(describing: error))".contains(
+                "so it proves nothing; docs/reference/isolation.md says how"))
     }
 }

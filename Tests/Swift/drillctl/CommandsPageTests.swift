@@ -30,7 +30,9 @@ struct CommandsPageTests {
             let own = options.filter { !common.contains($0) }.joined(separator: "\n")
             let optionsPart = own.isEmpty ? "" : "\n\n\(own)"
             // The usage need not repeat the options that follow it.
-            let usage = usage.replacing(/\ \[(--[a-z0-9-]+)[^\]]*\]/) { own.contains("\($0.1) ") ? "" : $0.0 }
+            let usage = usage.replacing(/\ \[(--[a-z0-9-]+)(?:<[^>]*>|[^\]])*\]/) {
+                own.contains("\($0.1) ") ? "" : $0.0
+            }
             let sentences = abstract + (exits.map { "\n\($0)" } ?? "")
             return "## drillctl \(name)\n\n\(sentences)\n\n```text\n\(usage)\(optionsPart)\n```"
         }
@@ -48,6 +50,10 @@ struct CommandsPageTests {
         let groups = Drillctl.configuration.groupedSubcommands
             .map { (name: $0.name, helps: helps(of: $0.subcommands)) }.filter { !$0.helps.isEmpty }
         let all = groups.flatMap(\.helps)
+        for help in all {
+            let text = help.section(without: [])
+            #expect(text.count { $0 == "[" } == text.count { $0 == "]" }, "\(text)")
+        }
         let common = Dictionary(grouping: all.flatMap(\.options)) { $0 }.filter { $0.value.count >= 4 }.keys
             .sorted()
         let rows = groups.map { "| \($0.name) | \($0.helps.map(\.link).joined(separator: ", ")) |" }

@@ -67,7 +67,7 @@ import Testing
         for (command, answer) in [
             (["list"], "no sandbox exists\n"), (["reap"], "nothing was left behind\n"),
             (["down", "--all"], "no lab is up\n"),
-            (["history"], "there is no run in SCRATCH/evidence yet: run 'make drill'\n"),
+            (["history"], "there is no run in SCRATCH/evidence yet: run 'drillctl run'\n"),
         ] {
             let ended = try await program.run(command)
             #expect(ended.exit == 0 && ended.out == answer && ended.err.isEmpty, "\(command): \(ended)")

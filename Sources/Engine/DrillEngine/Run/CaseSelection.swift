@@ -115,12 +115,11 @@ extension DrillEnvironment {
     private func commandToRunInVMs(_ one: DrillCase) -> String {
         let quoted = one.name.replacing("'", with: #"'\''"#)
         let isVariant = one.variant != nil
-        if checkout.isSourceOfThisProgram {
-            let command = "make drill PROFILE=\(profile.name) PROVIDER=qemu CASES='\(quoted)'"
-            return isVariant ? command + " BAD_NIGHT=1" : command
-        }
-        let command = "drillctl run \(one.drill) --profile \(profile.name) --provider qemu --case '\(quoted)'"
-        return isVariant ? command + " --bad-night" : command
+        return checkout.advice(
+            "run \(one.drill) --profile \(profile.name) --provider qemu --case '\(quoted)'"
+                + (isVariant ? " --bad-night" : ""),
+            inClone: "drill PROFILE=\(profile.name) PROVIDER=qemu CASES='\(quoted)'"
+                + (isVariant ? " BAD_NIGHT=1" : ""))
     }
 }
 

@@ -78,7 +78,7 @@ extension DrillFixture {
             reasons.append("image or plays were edited since this lab was built")
         }
         for reason in reasons {
-            let command = checkout.isSourceOfThisProgram ? "make drill" : "drillctl run"
+            let command = checkout.advice("run", inClone: "drill")
             environment.say(
                 "\(reason), so its evidence is marked as coming from a dirty tree; next: \(command)")
         }

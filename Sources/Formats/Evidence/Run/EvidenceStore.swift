@@ -65,7 +65,7 @@ package struct EvidenceStore: Sendable {
             let runs = try runs()
             guard let name = runs.last(where: { $0 == named }) ?? runs.last else {
                 throw EvidenceError(
-                    .noRun, "there is no run in \(root.path) yet: run 'make drill', or set DRILL_EVIDENCE")
+                    .noRun, "there is no run in \(root.path) yet: run 'drillctl run', or set DRILL_EVIDENCE")
             }
             return try runFolder(name)
         }

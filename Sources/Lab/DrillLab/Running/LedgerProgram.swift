@@ -20,6 +20,6 @@ package enum LedgerProgram {
         guard built.isEmpty else { return }
         throw DrillError(
             "the program \(name) has not been built", lastSeen: "looked for \(file)",
-            next: "run `swift build --product \(name)`, or `make build`")
+            next: "run `swift build --product \(name)`")
     }
 }

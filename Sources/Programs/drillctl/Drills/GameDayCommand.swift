@@ -101,7 +101,7 @@ struct GameDayCommand: AsyncParsableCommand {
             ended = try await Interrupt.guarding("the game day's lab") { try await session.hold(start.state) }
         } catch let code as ExitCode where code.rawValue > 128 {
             tell(
-                "the evidence is kept; resume with: \(checkout.isSourceOfThisProgram ? "make" : "drillctl") gameday"
+                "the evidence is kept; resume with: \(checkout.advice("gameday", inClone: "gameday"))"
             )
             throw code
         }

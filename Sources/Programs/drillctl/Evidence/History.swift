@@ -31,7 +31,7 @@ struct History: ParsableCommand {
         if json {
             print(try EvidenceJSON.text(history))
         } else if history.runs.isEmpty {
-            print("there is no run in \(store.root.path) yet: run 'make drill'")
+            print("there is no run in \(store.root.path) yet: run 'drillctl run'")
         } else {
             let parts = [Self.table(history.runs), Self.table(history.cases), Self.reasons(history.cases)]
             print(parts.filter { !$0.isEmpty }.joined(separator: "\n\n"))

@@ -7,7 +7,7 @@ struct Trace: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Check in a trace that nothing outside a sandbox opened an IP socket.",
         discussion: """
-            Reads what Scripts/wall-trace.sh recorded with strace. A process is inside a sandbox once it, or \
+            Reads a trace of strace; docs/reference/isolation.md says how to record one. A process is inside a sandbox once it, or \
             the process that started it, has entered a network other than the host's. All others may use \
             only Unix sockets and netlink, which do not leave the host. Any other socket that they open, \
             connect or bind is listed with its line, process and call. Any use of io_uring is listed too, \
@@ -16,7 +16,6 @@ struct Trace: ParsableCommand {
             Exits 0 when nothing is listed, 1 when something is, 2 when the trace proves nothing.
 
             Example:
-              $ make drill FILTER=VaultSeal TRACE=../trace.txt
               $ drillctl trace ../trace.txt
             """)
 
@@ -29,7 +28,7 @@ struct Trace: ParsableCommand {
     func run() throws {
         guard let data = FileManager.default.contents(atPath: file) else {
             throw DrillError(
-                "\(file) cannot be read", next: "record one: make drill FILTER=VaultSeal TRACE=../trace.txt")
+                "\(file) cannot be read", next: "docs/reference/isolation.md says how to record one")
         }
         let own = try host ?? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/ns/net")
         let trace = try SocketTrace(String(decoding: data, as: UTF8.self), host: own)

@@ -61,12 +61,7 @@ struct Doctor: AsyncParsableCommand {
         return table + "\n\n\(count) missing; fix with: \(remedies(of: report).joined(separator: "; then "))"
     }
 
-    /// The commands that fix the host; an installed program has no Makefile, so it suggests `drillctl setup` instead.
-    private static func remedies(of report: HostReport) -> [String] {
-        guard Installation.share != nil else { return report.remedies }
-        let own = report.remedies.filter { !$0.hasPrefix(HostReport.setup) && !$0.hasPrefix("Scripts/setup") }
-        return (own == report.remedies ? [] : ["drillctl setup"]) + own
-    }
+    private static func remedies(of report: HostReport) -> [String] { report.remedies(in: try? Checkout()) }
 
     private struct Answer: Encodable {
         let good: Bool

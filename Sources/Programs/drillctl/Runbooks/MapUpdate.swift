@@ -18,7 +18,7 @@ struct MapUpdate: ParsableCommand {
             row names no section.
 
             Example:
-              $ make drill && drillctl map update
+              $ drillctl run && drillctl map update
             """)
 
     func run() throws {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import DrillEngine
+import DrillManifest
 import DrillRunner
 import Evidence
 import Runbooks
@@ -63,13 +64,20 @@ struct RunbookCommand: ParsableCommand {
             } else if suggest {
                 show(
                     Suggestions.yaml(for: answer.sections, of: input.runbook)
-                        + notChecked.map { "# \($0)\n" }.joined())
+                        + (unchecked(answer, of: input) + notChecked).map { "# \($0)\n" }.joined())
             } else {
                 show(
                     RunbookReport.text(answer.sections)
                         + (answer.asides + notChecked).map { "\($0)\n" }.joined())
             }
             if !answer.isYes { throw ExitStatus.no }
+        }
+
+        /// Says how to get the settings of the sections that no drill tests yet.
+        private func unchecked(_ answer: CheckAnswer, of input: RunbookCheckInput) -> [String] {
+            guard input.question == .everyDrill, !answer.asides.isEmpty else { return [] }
+            let file = (try? Checkout())?.pathFromHere(to: input.runbook.path) ?? input.runbook.path
+            return answer.asides + ["to check those too, give this command the file \(file)"]
         }
 
         /// Prints text with control characters replaced by spaces, since the runbook is untrusted and a terminal obeys them.

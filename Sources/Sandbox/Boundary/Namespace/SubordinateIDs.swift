@@ -29,7 +29,7 @@ package struct SubordinateIDs: Sendable, Equatable {
     }
 
     /// The command that gives an ordinary user what containers need.
-    package static let setup = "Scripts/setup-containers.sh"
+    package static let setup = "drillctl setup"
 
     /// The start of the first range in the table that is long enough, and belongs to a user by name or id.
     static func first(in table: String, of names: [String]) -> Int? {

@@ -79,7 +79,7 @@ package struct TraceError: Error, CustomStringConvertible {
 
     init(line: Int?, _ what: String) {
         description =
-            "\(line.map { "line \($0) of the trace: " } ?? "the trace: ")\(what), so it proves nothing; trace with "
-            + "Scripts/wall-trace.sh"
+            "\(line.map { "line \($0) of the trace: " } ?? "the trace: ")\(what), so it proves nothing; "
+            + "docs/reference/isolation.md says how to record one"
     }
 }
