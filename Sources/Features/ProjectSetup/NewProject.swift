@@ -64,9 +64,12 @@ package struct NewProject: Sendable {
             of: lab.images.filter { name in privateHosts.contains { name.hasPrefix($0) } },
             among: Dockerfiles(among: tree.paths, repositories: [tree.folder: "."])
         ) { HostFiles.text("\(tree.folder)/\($0)") }
-        let draft = ProjectDraft(
+        let sections = found?.procedures.flatMap(\.sections) ?? []
+        let manualSteps = ManualStepsDraft(for: found?.isQuotable == true ? sections : [])
+        let draft = try ProjectDraft(
             name: name, lab: lab, runbook: page, procedures: headings, prefaces: found?.prefaces ?? [:],
-            stepRules: found?.stepRules ?? [], images: images, paths: tree.paths)
+            stepRules: found?.stepRules ?? [], images: images, tools: ToolsDraft(for: sections),
+            hasManualSteps: !manualSteps.items.isEmpty, paths: tree.paths)
         let hosts = lab.inventory.production.hosts
         let copy = try lab.inventory.rewritten(
             machines: hosts.map(\.machine), users: lab.users, networks: draft.networks,
@@ -84,6 +87,10 @@ package struct NewProject: Sendable {
             files.append((draft.standInsFile, draft.standIns))
             result.notes.append("\(draft.standInsFile) has made-up values for \(lab.secrets.inWords)")
         }
+        if draft.hasManualSteps {
+            files.append((draft.manualStepsFile, manualSteps.text()))
+            result.notes.append(manualSteps.note(about: draft.manualStepsFile))
+        }
         if let script = draft.preparation.script {
             files.append((draft.preparationFile, script))
             result.notes.append(
@@ -99,8 +106,6 @@ package struct NewProject: Sendable {
             files.append((page, ProjectDraft.emptyRunbook))
             result.notes.append("no runbook was found; write yours in \(page), or name it with --runbook")
         }
-        result.notes.append(
-            "after `drillctl up`, run `drillctl init` again: it fills in probes, stores and drills")
         try removeDraft()
         return try write(files, map: draft.map, runbook: page, hasPlays: true, adding: result)
     }

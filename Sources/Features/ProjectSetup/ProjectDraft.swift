@@ -2,6 +2,7 @@ import DrillManifest
 import Evidence
 import Foundation
 import Provisioning
+import Runbooks
 import StrictYAML
 
 /// The texts of the files that `drillctl init` writes for a repository.
@@ -16,12 +17,15 @@ struct ProjectDraft {
     /// The entries of `runbook.steps`.
     var stepRules: [String] = []
     var images = ImagesDraft()
+    var tools = ToolsDraft()
+    var hasManualSteps = false
     /// The files of the repository.
     var paths: [String] = []
 
     var folder: String { "drills/\(name)" }
     var inventoryFile: String { "\(folder)/inventory.yml" }
     var standInsFile: String { "\(folder)/stand-ins.yml" }
+    var manualStepsFile: String { "\(folder)/\(ManualStepsDraft.fileName)" }
     var preparationFile: String { "\(folder)/prepare.sh" }
     var preparation: Preparation { Preparation(for: lab.tasks, on: lab.system.release, servers: lab.servers) }
     /// The addresses that are known to be production's.
@@ -62,6 +66,11 @@ struct ProjectDraft {
         """
     }
 
+    /// Whether a manifest has one of these placeholders as it was drafted, and no further key below it.
+    static func isUnedited(_ draft: String, in manifest: String) -> Bool {
+        manifest.has(draft) && !manifest.has(draft + "    ")
+    }
+
     private var drill: String { Self.drill(titled: sections[0]) }
 
     /// A title as the name of a drill: "Redis is down" becomes `RedisIsDown`.
@@ -78,7 +87,7 @@ struct ProjectDraft {
         let first = hosts[0].machine
         return """
             # yaml-language-server: $schema=profile.schema.json
-            # A sandbox of this repository's lab. `drillctl validate` lists each TODO that is left, and any mistake.
+            # A sandbox of this repository's lab. `drillctl validate` lists any mistake.
             schema: 4
             root: ../..  # Paths start at the top of the repository. A sandbox sees all of it that git does not ignore.
 
@@ -91,7 +100,7 @@ struct ProjectDraft {
             \((images.manifest + (images.manifest.isEmpty ? [] : [""]) + [downloads]).joined(separator: "\n"))
 
             \(ansible)
-
+            \(operatorSide)
             provision:\(preparationSteps)
               - ansible:
                   inventory: \(inventoryFile)
@@ -114,6 +123,12 @@ struct ProjectDraft {
             drills:
             \(Self.openDrill(drill, on: first))
             """
+    }
+
+    private var operatorSide: String {
+        let manual = hasManualSteps ? ["operator:", "  manualSteps: \(manualStepsFile)"] : []
+        return [tools.manifest, manual].filter { !$0.isEmpty }.map { "\n\($0.joined(separator: "\n"))\n" }
+            .joined()
     }
 
     private var sequences: String {
@@ -309,20 +324,21 @@ struct ProjectDraft {
             waivers: sections.dropFirst().map { MapDraft.waiver(name, $0) })
     }
 
+    /// The drills come last, so that a row which is added at the end of the file is a drill's.
     static func map(rows: [String], waivers: [String] = []) -> String {
         """
         # Recovery map
 
-        Which drill follows which section of the runbook, for which classes of change it counts, and how much time and data
-        it may lose. The last four columns are written by `drillctl map update`.
+        A section of the runbook that no drill follows is waived here, with the reason and the last day of the waiver.
+
+        \(MapDraft.waiversHead)
+        \(waivers.map { $0 + "\n" }.joined())
+        Which drill follows which section, for which classes of change it counts, and how much time and data it may lose.
+        The last four columns are written by `drillctl map update`.
 
         | profile | section | drill | cases | change classes | recovery budget | loss budget | section sha256 | last verdict | date | recovery |
         |---|---|---|---|---|---|---|---|---|---|---|
         \(rows.map { $0 + "\n" }.joined())
-        A section that no drill follows is waived here, with the reason and the last day of the waiver.
-
-        \(MapDraft.waiversHead)
-        \(waivers.map { $0 + "\n" }.joined())
         """
     }
 

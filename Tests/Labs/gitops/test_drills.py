@@ -34,7 +34,7 @@ def drilled(new_folder, world):
         project = make_project(folder, world)
         project.write(MANIFEST, (project.top / MANIFEST).read_text() + DRILL)
         project.write("RECOVERY.md", (project.top / "RECOVERY.md").read_text() + SECTION)
-        project.edit("RECOVERY_MAP.md", "|---|\n", f"|---|\n{ROW} - | - | - | - |\n")
+        project.write("RECOVERY_MAP.md", (project.top / "RECOVERY_MAP.md").read_text() + f"{ROW} - | - | - | - |\n")
         project.run("bash", "-ec", COMMIT)
         yield project
 

@@ -62,9 +62,18 @@ struct ClusterDraftTests {
     func `the power comes back`(prose: String, rule: String) throws {
         let runbook = try Runbook(
             text: "# A power cut\n\n\(prose)```sh\nkubectl get nodes\n```\n", name: "R.md")
-        var draft = ClusterDrills(following: runbook.procedures, besides: [])
+        var draft = try ClusterDrills(following: runbook.procedures, besides: [])
         draft.addDisasters(worker: nil, usesVault: false)
         #expect(draft.drills[0].stepRules.last == rule + " manual: {minutes: 2, does: bring-back}}")
         #expect(draft.notes.isEmpty)
+    }
+
+    @Test(arguments: [true, false])
+    func `a missing section gets no drill that each commit must pass`(usesVault: Bool) throws {
+        var draft = try ClusterDrills(following: [], besides: [])
+        draft.addDisasters(worker: "pi3", usesVault: usesVault)
+        #expect(draft.drills.map(\.name) == (usesVault ? ["NodeKill"] : ["PowerCut", "NodeKill"]))
+        #expect(draft.drills.filter { $0.classes.contains("gitops") }.isEmpty)
+        #expect(draft.notes.count { $0.hasPrefix("not covered") } == (usesVault ? 2 : 0))
     }
 }

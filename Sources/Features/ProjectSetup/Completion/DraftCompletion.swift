@@ -90,9 +90,9 @@ struct DraftCompletion {
         try save()
         profile = try Self.profile(profile.name, of: project)
         try await draftLogins()
+        let sections = try await openSections()
         var trials = try SectionTrials(
             of: profile, contents, playsTime: profile.provisioningTime(by: environment().timings))
-        let sections = try await openSections()
         if !sections.isEmpty {
             try await trials.run(sections, in: environment().prepare()) { section, outcome in
                 switch outcome {
@@ -205,8 +205,8 @@ struct DraftCompletion {
         let hasRunbook = try isFirst ? edit.names(under: "runbook") != nil : profile.manifest.hasRunbook
         let procedures = try hasRunbook ? profile.runbook().procedures : found?.procedures ?? []
         var draft = try ClusterDrills(
-            following: procedures.filter { try $0.hasSteps && edit.isOpen($0.title) },
-            besides: edit.names(under: "drills") ?? [])
+            following: procedures.filter(\.hasSteps), besides: edit.names(under: "drills") ?? []
+        ) { [edit] in try edit.isOpen($0.title) }
         draft.addDisasters(
             worker: lab.machines.dropFirst().last, usesVault: profile.gitOps?.usesVault == true)
         if let found, !hasRunbook {
@@ -216,7 +216,7 @@ struct DraftCompletion {
         try await addValues(for: procedures.flatMap(\.sections))
         let sections = draft.sections.filter { !profile.manifest.runbook.namesSections(of: $0.key) }
         if !sections.isEmpty { try edit.add(sections.values.sorted(), under: "sections", in: "runbook") }
-        if isFirst { result.notes += draft.notes }
+        result.notes += draft.notes
         var contents = tried.contents
         contents.firstDrills = draft.drills
         return contents
@@ -247,20 +247,44 @@ struct DraftCompletion {
                 try edit.add(stepRules: drill.stepRules)
                 try save()
                 profile = try Self.profile(profile.name, of: project)
-                guard try await obstacle(to: drill.section) == nil else { continue }
+                guard try await prepare(drill.section) == nil else { continue }
             }
             try add([drill])
         }
     }
 
-    /// Why no drill can follow a section; nil if one can.
-    private func obstacle(to title: String) async throws -> String? {
+    /// Gives a section's manual steps their entries, and says why no drill can follow it even then; nil if one can.
+    private mutating func prepare(_ title: String) async throws -> String? {
+        try draftManualSteps(of: title)
         let map = try RecoveryMap(
             text: ProjectDraft.map(rows: [MapDraft.row(profile.name, title, drill: "Trial")]), name: "")
         return try await RunbookJudgement(
             of: profile.runbook(), rows: map.rows, profile: profile.knowledge(cache: .standard()),
             only: [DrillCase(drill: "Trial", name: ProjectDraft.firstCase)]
         ).obstacles.first.map { "\($0)" }
+    }
+
+    private mutating func draftManualSteps(of title: String) throws {
+        let manifest = profile.manifest
+        let named = manifest.operatorSide.manualSteps
+        let file =
+            named.map { "\(manifest.files.folder)/\($0)" } ?? "\(profile.folder)/\(ManualStepsDraft.fileName)"
+        let section = try? profile.runbook().section(titled: title, drill: title, case: nil)
+        let draft = try ManualStepsDraft(
+            for: [section].compactMap(\.self), besides: profile.knowledge(cache: .standard()).playedItems)
+        // A file that the manifest does not name is the user's.
+        guard !draft.items.isEmpty, named != nil || HostFiles.text(file) == nil,
+            RunbookChoice.isQuotable(project.relativePath(of: profile.runbookPath), in: project.path)
+        else { return }
+        if named == nil {
+            let path = Checkout(path: manifest.files.folder).relativePath(of: file)
+            try edit.add(["manualSteps: \(YAMLText.quoted(path))"], under: "operator")
+        }
+        try HostFiles.write(draft.text(after: HostFiles.text(file)), to: file)
+        result.written.append(project.relativePath(of: file))
+        result.notes.append(draft.note(about: project.relativePath(of: file)))
+        try save()
+        profile = try Self.profile(profile.name, of: project)
     }
 
     /// Adds entries to a key that has a TODO, or that the manifest lacks.
@@ -295,8 +319,11 @@ struct DraftCompletion {
             guard let section = try? runbook.section(titled: title, drill: title, case: nil),
                 section.hasCommands
             else { continue }
-            if let obstacle = try await obstacle(to: title) {
-                leaveOut(title, because: "\(obstacle); next: run `drillctl runbook check --suggest`")
+            if let obstacle = try await prepare(title) {
+                // The section is waived, so the check reads it only if it gets the file.
+                let file = project.pathFromHere(to: profile.runbookPath).asShellWord
+                let check = project.advice("runbook check \(file) --suggest", forProfile: profile.name)
+                leaveOut(title, because: "\(obstacle); next: run `\(check)`")
             } else {
                 open.append(section)
             }

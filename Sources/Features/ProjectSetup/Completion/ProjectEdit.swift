@@ -34,7 +34,9 @@ struct ProjectEdit {
 
     /// Removes the first of these drafted texts that is in the manifest; returns whether one was removed.
     mutating func remove(drafted texts: [String]) -> Bool {
-        guard let text = texts.first(where: manifest.has), !manifest.has(text + "    ") else { return false }
+        guard let text = texts.first(where: { ProjectDraft.isUnedited($0, in: manifest) }) else {
+            return false
+        }
         manifest.replace(text, with: "")
         return true
     }

@@ -12,12 +12,19 @@ struct ClusterDrills {
     /// The drills that the manifest has already.
     private let existing: [String]
     private var open: [Runbook.Procedure]
-    private var unsealing: Runbook.Procedure?
+    private let unsealing: Runbook.Procedure?
 
-    init(following procedures: [Runbook.Procedure], besides existing: [String]) {
-        open = procedures
+    private static var sealed: Regex<Substring> { /seal|scell/ }
+
+    /// - Parameter isOpen: Whether a procedure may get a drill of its own.
+    init(
+        following procedures: [Runbook.Procedure], besides existing: [String],
+        isOpen: (Runbook.Procedure) throws -> Bool = { _ in true }
+    ) rethrows {
+        open = try procedures.filter(isOpen)
+        unsealing = procedures.first { $0.title.lowercased().contains(Self.sealed) }
         self.existing = existing
-        for one in procedures { sequences[one.title] = one.sections.map(\.title) }
+        for one in open { sequences[one.title] = one.sections.map(\.title) }
     }
 
     /// The lines that the manifest needs under `runbook.sections`, by their keys.
@@ -30,27 +37,45 @@ struct ClusterDrills {
     /// - Parameter worker: A node that the cluster can do without; nil if it has only one.
     mutating func addDisasters(worker: String?, usesVault: Bool) {
         if usesVault, !existing.contains("VaultSeal") {
-            unsealing = take(titled: /seal|scell/)
-            add("VaultSeal", "sealed", following: unsealing, ["inject: {use: vault.seal}"], classes: "vault")
+            if let section = take(titled: Self.sealed) {
+                add(
+                    "VaultSeal", "sealed", following: section, ["inject: {use: vault.seal}"], classes: "vault"
+                )
+            } else if unsealing == nil {
+                noteMissingSection(of: "VaultSeal", titled: "Vault is sealed")
+            }
         }
-        addPowerCut(
-            "PowerCut", "all machines", of: "all", following: take(titled: /power|outage|coupure|courant/))
+        let outage = take(titled: /power|outage|coupure|courant/)
+        // A power cut seals Vault, so such a lab cannot come back by itself.
+        if outage != nil || !usesVault {
+            addPowerCut(
+                "PowerCut", "all machines", of: "all", following: outage,
+                unsealing: usesVault ? unsealing : nil)
+        } else if !existing.contains("PowerCut") {
+            noteMissingSection(of: "PowerCut", titled: "The power was cut")
+        }
         if let worker {
             let section = take(titled: /\b(node|worker|machine|n(œ|oe)ud)/)
             addPowerCut("NodeKill", worker, of: worker, following: section)
         }
     }
 
+    private mutating func noteMissingSection(of drill: String, titled example: String) {
+        notes.append(
+            "not covered: \(drill) needs a section such as \"\(example)\"; next: write it, and run `drillctl init` again"
+        )
+    }
+
     private mutating func addPowerCut(
-        _ name: String, _ caseName: String, of target: String, following section: Runbook.Procedure?
+        _ name: String, _ caseName: String, of target: String, following section: Runbook.Procedure?,
+        unsealing: Runbook.Procedure? = nil
     ) {
         guard !existing.contains(name) else { return }
-        let sealsVault = target == "all" && section?.text.has("unseal") == false
+        let staysSealed = section?.text.has("unseal") == false
         let inject = "inject: {use: machine.power-cut, target: \(target)}"
         add(
-            name, caseName, following: section, then: sealsVault ? unsealing : nil, [inject],
-            classes: "kubernetes",
-            needsSection: target == "all" && drills.contains { $0.classes.has("vault") })
+            name, caseName, following: section, then: staysSealed ? unsealing : nil, [inject],
+            classes: "kubernetes")
         guard let section else { return }
         let title = YAMLText.quoted(section.title)
         let manual = "manual: {minutes: 2, does: bring-back}"
@@ -76,16 +101,15 @@ struct ClusterDrills {
 
     private mutating func add(
         _ name: String, _ caseName: String, following section: Runbook.Procedure?,
-        then next: Runbook.Procedure? = nil, _ keys: [String], classes: String, needsSection: Bool = true
+        then next: Runbook.Procedure? = nil, _ keys: [String], classes: String
     ) {
+        // Each commit to an app has the class `gitops`. Nobody has promised a recovery that has no section.
+        let ofCommits = section == nil ? "" : ", gitops"
         drills.append(
             .init(
                 name: name, section: section?.title ?? Runbook.noSection, caseName: caseName,
-                keys: keys, classes: "\(classes), gitops, recovery"))
+                keys: keys, classes: "\(classes)\(ofCommits), recovery"))
         if let section, let next { sequences[section.title]? += next.sections.map(\.title) }
-        if section == nil, needsSection {
-            notes.append("\(name) will fail until you write its section, and name that in RECOVERY_MAP.md")
-        }
     }
 
     /// Removes and returns the first unused section whose title matches the pattern.

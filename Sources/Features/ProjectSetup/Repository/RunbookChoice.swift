@@ -15,6 +15,8 @@ struct RunbookChoice {
     private(set) var prefaces: [String: String] = [:]
     /// The entries of `runbook.steps` for restore sections whose commands are in the text instead of a code block.
     let stepRules: [String]
+    /// Whether its text may be quoted in the profile's files; not if git encrypts the page.
+    let isQuotable: Bool
     /// The title of an opening section that runs the plays; the restores may need it first, but the page does not say so.
     private var opening: String?
 
@@ -38,6 +40,10 @@ struct RunbookChoice {
             }
     }
 
+    static func isQuotable(_ path: String, in repository: String) -> Bool {
+        (try? WorkingTree.filtered(among: [path], in: repository)) == []
+    }
+
     /// Reads a file of a repository; nil if no section has a command.
     init?(_ path: String, in repository: String) throws(RunbookError) {
         let file = "\(repository)/\(path)"
@@ -46,9 +52,8 @@ struct RunbookChoice {
             plain.sections.filter { $0.steps.isEmpty && Self.isAboutRecovery($0.title) }.flatMap(
                 plain.rulesForCommandsInText
             ).distinct
-        // A rule quotes its command, which must not get from an encrypted page into the manifest.
-        let mayQuote = rules.isEmpty || (try? WorkingTree.filtered(among: [path], in: repository)) == []
-        stepRules = mayQuote ? rules : []
+        isQuotable = Self.isQuotable(path, in: repository)
+        stepRules = isQuotable ? rules : []
         let runbook = try stepRules.isEmpty ? plain : Self.read(file, stepRules: stepRules)
         let preface = runbook.procedures.dropLast().first {
             $0.hasSteps && $0.title.contains(/(?i)^[\d. ]*(before (any|every|each|all)|avant (tout|chaque))/)

@@ -232,9 +232,11 @@ package final class Profile: Sendable {
         else {
             return
         }
-        let offer = ofDrills ? ", or run `drillctl up` and then `drillctl init`" : ""
+        let more =
+            ofDrills
+            ? ", or run `drillctl up` and then `drillctl init`" : "; `drillctl validate` lists the others"
         throw DrillError(
-            "\(first)", next: "fill it in\(offer); `drillctl validate` lists the remaining TODOs")
+            "\(first)", next: "fill it in\(more)")
     }
 
     /// The secrets in a sandbox's or a checkpoint's secret store, and those that the profile gives, by name.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import DrillEngine
+import DrillLab
 import DrillManifest
 import Evidence
 import Foundation
@@ -100,10 +101,10 @@ struct Init: AsyncParsableCommand {
             setup.offerWorkflow()
         }
         show(setup.result)
-        if let next { answer("next: drillctl \(next)") }
+        if let next { answer("next: \(next)") }
     }
 
-    /// Writes the profile, and returns the command that comes next.
+    /// Writes the profile, and returns the next step.
     private func describe() async throws -> String {
         let name = try profile ?? (refresh ? Checkout().chosenProfile() : from ?? "sandbox")
         let project = try NewProject(named: name, around: FileManager.default.currentDirectoryPath)
@@ -113,8 +114,15 @@ struct Init: AsyncParsableCommand {
             }
             if let drafted {
                 show(drafted)
-                answer("to rehearse a change, commit these files, make your edit, and run: drillctl apply")
-                return "run"
+                let checkout = try Checkout()
+                let apply =
+                    "commit these files, make your edit, and run: \(checkout.advice("apply", forProfile: name))"
+                guard try !checkout.profile(named: name, as: Settings(variables: [:])).manifest.drills.isEmpty
+                else {
+                    return apply
+                }
+                answer("to rehearse a change, \(apply)")
+                return checkout.advice("run", forProfile: name)
             }
         }
         let base = from.flatMap { BuiltInBase.machines[$0] == nil ? nil : $0 }
@@ -127,10 +135,10 @@ struct Init: AsyncParsableCommand {
                 try await Interrupt.guarding("the rendering") {
                     try await project.describeApplications(on: base ?? BuiltInBase.oneNode, say: tell)
                 })
-            guard earlier != name else { return "watch" }
+            guard earlier != name else { return "drillctl watch" }
             // By default the first profile by name is used. Adding a profile must not change which one that is.
             try Checkout().remember(profile: earlier)
-            return "watch --profile \(name)"
+            return "drillctl watch --profile \(name)"
         }
         if isGitOps {
             tell(
@@ -144,7 +152,7 @@ struct Init: AsyncParsableCommand {
                 : project.describe(inventory: inventory, runbook: runbook, playbooks: playbook)
         }
         show(result)
-        return "validate"
+        return "drillctl validate"
     }
 
     private func show(_ result: NewProject.Result) {

@@ -19,7 +19,7 @@ struct Validate: AsyncParsableCommand {
         discussion: """
             Reads the manifest, parity.yml, the sandbox's inventory, the playbooks, the sections that are \
             drilled, RECOVERY_MAP.md and .gate/. It reports each mistake with its file and line. It also \
-            reports each TODO that `drillctl init` has left, any address of prod in the inventory, each task \
+            reports each TODO that `drillctl init` cannot fill in, any address of prod in the inventory, each task \
             that needs its own kernel, and each file that the plays need but a sandbox would not get. \
             Ansible runs without a network and without your home folder. It prints `valid` only if it could \
             read all of the plays.
@@ -43,6 +43,7 @@ struct Validate: AsyncParsableCommand {
         var problems: [String] = []
         var gaps: [String] = []
         var unread = 0
+        var drafts: [String] = []
         async let ofMap = MapCommand.check(of: checkout).problems().map(\.description)
         for name in names {
             let found = try await Interrupt.guarding("the check of the plays") {
@@ -51,6 +52,7 @@ struct Validate: AsyncParsableCommand {
             problems += found.problems
             unread += found.unread
             gaps += found.gaps.map { "\(name): \($0)" }
+            if found.isDraft { drafts.append(name) }
         }
         do {
             problems +=
@@ -75,44 +77,63 @@ struct Validate: AsyncParsableCommand {
         let clean = unread == 0 ? "valid" : "nothing to fix so far, but not all of the plays could be read"
         answer("\(names.joined(separator: ", ")): \(distinct.isEmpty ? clean : "\(distinct.count) to fix")")
         if !distinct.isEmpty { throw ExitStatus.no }
+        for name in drafts {
+            let commands = ["up", "init"].map { checkout.advice($0, forProfile: name) }
+            answer(
+                "next: \(commands.joined(separator: " && ")), which fills in the probes, stores and drills")
+        }
     }
 
-    private static func check(_ name: String, in checkout: Checkout) async throws -> (
-        problems: [String], gaps: [String], unread: Int
-    ) {
+    private struct Findings {
         var problems: [String] = []
         var gaps: [String] = []
+        /// How many parts of the plays could not be read.
+        var unread = 0
+        /// Whether the second `init` is still to come.
+        var isDraft = false
+    }
+
+    private static func check(_ name: String, in checkout: Checkout) async throws -> Findings {
+        var errors: [String] = []
         func attempt(_ check: () async throws -> Void) async throws {
             do { try await check() } catch {
                 try Task.checkCancellation()
-                problems.append("\(error)")
+                errors.append("\(error)")
             }
         }
         var loaded: Profile?
         try await attempt { loaded = try checkout.profile(named: name, as: Settings(variables: [:])) }
-        guard let profile = loaded else { return (problems, gaps, 0) }
+        guard let profile = loaded else { return Findings(problems: errors) }
         try await attempt { try profile.checkParityManifest() }
-        var found = [String]()
-        var unread = 0
+        let open = OpenParts(of: profile)
+        var found = Findings(isDraft: !open.isEmpty)
+        found.problems = profile.manifest.unfinished.filter { !open.contains($0) }.map(\.description)
         try await attempt {
-            found += profile.manifest.unfinished.map(\.description)
-            if !found.isEmpty {
-                gaps.append("after `drillctl up`, `drillctl init` fills in probes, stores and drills")
-            }
             let plays = try await PlayCheck(of: profile, cache: .standard())
-            found += plays.problems
-            gaps += plays.unread + plays.notes + profile.manifest.notesOnConfirms
-            unread = plays.unread.count
+            found.problems += plays.problems
+            found.gaps += plays.unread + plays.notes + profile.manifest.notesOnConfirms
+            found.unread = plays.unread.count
         }
         try await attempt {
             let judgement = try await RunbookCheckInput(path: nil, profile: name, manifest: nil, map: nil)
                 .judgement()
-            found += judgement.obstacles.map(\.description)
-            gaps += judgement.notChecked
-            gaps += judgement.sections.filter { !$0.drills.isEmpty && $0.isPartial }.map {
-                "\($0.file):\($0.line): this section is drillable only in part; `drillctl runbook check` says why"
+            let command = checkout.advice("runbook check", forProfile: name)
+            let drilled = judgement.sections.filter { !$0.drills.isEmpty }
+            // A section whose drill is not drafted yet stops no lab. The second `init` waives it until it is drillable.
+            let waiting = drilled.filter {
+                $0.isOfSection && !$0.reasons.isEmpty && $0.drills.allSatisfy(open.drills.contains)
+            }
+            found.problems += judgement.obstacles.filter { !waiting.flatMap(\.reasons).contains($0) }.map(
+                \.description)
+            found.gaps += judgement.notChecked
+            found.gaps += waiting.map {
+                "\($0.file):\($0.line): this section gets no drill as it is; `\(command)` says why"
+            }
+            found.gaps += drilled.filter { $0.isPartial && !waiting.contains($0) }.map {
+                "\($0.file):\($0.line): this section is drillable only in part; `\(command)` says why"
             }
         }
-        return (problems + found, gaps, unread)
+        found.problems = errors + found.problems
+        return found
     }
 }
