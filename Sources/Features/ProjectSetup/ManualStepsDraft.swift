@@ -29,10 +29,10 @@ struct ManualStepsDraft {
         let start = old.map { $0.isEmpty || $0.hasSuffix("\n") ? $0 : $0 + "\n" } ?? Self.head
         let indent = old?.firstMatch(of: /(?m)^( *)-\s/)?.1 ?? ""
         return start.replacing(/(?m)^\[\]$\n/, with: "")
-            + items.map { "\(indent)- item: \(YAMLText.quoted($0))\n\(indent)  minutes: 5\n" }.joined()
+            + items.map { "\(indent)- item: \(YAMLText.quoted($0))\n\(indent)  minutes: 2\n" }.joined()
     }
 
     func note(about file: String) -> String {
-        "\(file) has a guess of 5 minutes for \(items.map { "\"\($0)\"" }.inWords)"
+        "\(file) has a guess of 2 minutes for \(items.map { "\"\($0)\"" }.inWords)"
     }
 }
