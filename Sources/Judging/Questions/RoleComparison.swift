@@ -40,10 +40,12 @@ struct RoleComparison {
             + difference(.listed, new, "may", others.filter { !oldPaths.contains(VaultRight($0).path) })
     }
 
-    /// A right is not lost if another role gives it to the same account, or if a new role has it, as after a rename.
+    /// A right is not lost if another role gives it to the same account, or if the role has got another name.
     func losses(of grants: Set<String>, by role: Answer) -> [AnswerDifference] {
+        let isGone = !presentRoles.contains { $0.name == role.name }
         let heirs = presentRoles.filter { other in
-            !other.users.isDisjoint(with: role.users) || !oldRoles.contains { $0.name == other.name }
+            !other.users.isDisjoint(with: role.users)
+                || isGone && !oldRoles.contains { $0.name == other.name }
         }
         let lost = grants.subtracting(heirs.flatMap(\.grants)).filter {
             presentPaths.contains(VaultRight($0).path)

@@ -16,6 +16,8 @@ extension SurveyComparison {
         case unknown(String)
         /// Rows have new ids, and these columns may have their old ids.
         case pointers([String])
+        /// The item has changed, and the lab cannot show whether that does harm; the text says why.
+        case undecided(String)
 
         var words: String {
             switch self {
@@ -26,6 +28,7 @@ extension SurveyComparison {
             case .masked(let masked): "was destroyed or changed, and \(masked.words)"
             case .pointers(let columns):
                 "and it cannot be told whether these point to them: \(columns.inWords)"
+            case .undecided(let why): why
             case .renamed: "has another name now, and it is not known whether its program finds it"
             case .unknown(let reason):
                 "has files that could not be read, so it is not known what was destroyed: \(reason)"

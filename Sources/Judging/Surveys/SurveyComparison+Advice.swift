@@ -70,12 +70,15 @@ extension SurveyComparison {
         guard item.kind != .machine else {
             return "Run the case again, since the files of \(item.name) could not be read."
         }
-        if case .masked(let masked) = finding.doubt {
-            let aspects = masked.columns.isEmpty ? [.content] : masked.columns.map(Aspect.column)
-            return
-                "Check `\(item.label)` with an `expect` of the case, and then add `mayDiffer: \(Self.list(aspects.map(item.label)))`."
+        let aspects: [Aspect]
+        switch finding.doubt {
+        case .masked(let masked):
+            aspects = masked.columns.isEmpty ? [.content] : masked.columns.map(Aspect.column)
+        case .undecided: aspects = finding.changedAspects
+        default: return adviceToAddBaseline(for: finding)
         }
-        return adviceToAddBaseline(for: finding)
+        return
+            "Check `\(item.label)` with an `expect` of the case, and then add `mayDiffer: \(Self.list(aspects.map(item.label)))`."
     }
 
     private func adviceToAddBaseline(for finding: ItemFinding) -> String {

@@ -377,6 +377,11 @@ extension SurveyComparison {
         }
         var finding = ItemFinding(item: old, changes: changes)
         finding.rewrite = comparison.rows?.rewrite
+        if changes.count == 1, case .behind(let was, let now) = changes[0],
+            let cached = old.about["cached"].flatMap({ Int($0) }), Double(was) - Double(now) < Double(cached)
+        {
+            finding.doubt = .undecided("but its server does not show how many of those it had only cached")
+        }
         add(finding)
     }
 

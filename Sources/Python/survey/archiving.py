@@ -9,7 +9,7 @@ from place import Json, Place
 
 STATE = """(SELECT json_build_object(
     'isOn', current_setting('archive_mode') <> 'off', 'command', current_setting('archive_command'),
-    'library', current_setting('archive_library', true), 'failures', failed_count,
+    'library', current_setting('archive_library', true), 'failures', failed_count, 'segment', last_archived_wal,
     'works', last_archived_time > coalesce(last_failed_time, '-infinity')) FROM pg_stat_archiver)"""
 # Nothing is switched unless something was written.
 SWITCH = "SELECT pg_create_restore_point('drill') IS NULL; SELECT pg_walfile_name(pg_switch_wal() - 1)"
@@ -32,7 +32,7 @@ def describe(place: Place, state: Json, ask: Callable[[str], str]) -> dict[str, 
     while time.monotonic() < end:
         is_waiting, now = json.loads(ask(f"SELECT json_build_array({IS_WAITING.format(segment)}, {STATE})"))
         if not is_waiting:
-            return {"archives": "yes"}
+            return {"archives": "yes", "segment": segment}
         if now["failures"] >= state["failures"] + TRIES:
             return {"archiving fails": "its archive_command fails"}
         time.sleep(0.2)
@@ -44,7 +44,7 @@ def first_look(state: Json) -> dict[str, str]:
     if obstacle(state):
         return {}
     if state["works"]:
-        return {"archives": "yes"}
+        return {"archives": "yes", "segment": state["segment"]}
     if state["failures"]:
         return {"archiving fails": "its archive_command fails"}
     # No segment has been filled yet, or an unclean stop has cleared pg_stat_archiver.

@@ -16,6 +16,7 @@ import layouts
 import manifests
 import plain_values
 import rbac
+import secret_words
 from place import KUBERNETES, POD_SUFFIX, Json, Place, TimedOut, Unreadable, predecessors
 
 # These groups and kinds only record what happens, or ask for something to be done once.
@@ -131,6 +132,19 @@ def workloads_of(claim: Json, objects: list[Json]) -> str:
     return "\n".join(sorted(found))
 
 
+def jobs_of(claim: Json, objects: list[Json]) -> str:
+    """The CronJobs in which a container mounts a claim."""
+    found = []
+    for job in (one for one in objects if one["kind"] == "CronJob"):
+        pod = job["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+        containers = pod["containers"] + pod.get("initContainers", [])
+        mounted = {mount["name"] for one in containers for mount in one.get("volumeMounts", [])}
+        claims = [one.get("persistentVolumeClaim", {}) for one in pod.get("volumes", []) if one["name"] in mounted]
+        if any(f"{job['metadata']['namespace']}/{one.get('claimName')}" == manifests.name_of(claim) for one in claims):
+            found.append(manifests.name_of(job))
+    return "\n".join(sorted(found))
+
+
 def add_containers(place: Place, pod: Json) -> None:
     """Reports those that are meant to keep running. A job or a pod on its way out may mount any claim."""
     spec, meta = pod["spec"], pod["metadata"]
@@ -171,7 +185,7 @@ def add_main_item(place: Place, one: Json, volumes: dict[str, dict[str, str]], c
     return None
 
 
-def add_fields(place: Place, one: Json, main: Json | None) -> None:
+def add_fields(place: Place, one: Json, main: Json | None, names: set[str]) -> None:
     """The fields are peripheral, so they are an item of their own unless the main item is peripheral too."""
     parts = manifests.parts(one, place.is_first)
     name = f"of {one['kind']} {manifests.name_of(one)}"
@@ -182,7 +196,8 @@ def add_fields(place: Place, one: Json, main: Json | None) -> None:
         main["parts"] = parts
         # Helm keeps its history in Secrets.
         if place.is_for_change and one["kind"] == "Secret" and not one.get("type", "").startswith("helm.sh/"):
-            main["words"] = {path: own for path, own in manifests.words(one.get("data", {})).items() if path in parts}
+            words = secret_words.of_data(one.get("data", {}), names)
+            main["words"] = {path: own for path, own in words.items() if path in parts}
     else:
         item = place.add_within(main, "definition", name, parts=parts, isPeripheral=True)
     if place.is_for_change and one["kind"] != "Secret":
@@ -245,14 +260,14 @@ def read(place: Place) -> None:
 def report(place: Place, objects: list[Json]) -> None:
     volumes = {one["metadata"]["name"]: whereabouts(one) for one in objects if one["kind"] == "PersistentVolume"}
     claims, delivered = claim_names(place, objects), set(manifests.delivered_secrets(objects))
-    handles = claims_by_handle(objects, claims)
+    handles, names = claims_by_handle(objects, claims), {one["metadata"]["name"] for one in objects}
     for one in objects:
         if one["kind"] == "Pod":
             add_containers(place, one)
         main = add_main_item(place, one, volumes, claims)
         if main and main["kind"] == "claim" and main["about"]:
-            main["about"] |= {"workloads": workloads_of(one, objects)}
+            main["about"] |= {"workloads": workloads_of(one, objects), "jobs": jobs_of(one, objects)}
         if add_listed_fields(place, one, handles.get(one["metadata"]["name"])):
             continue
         if manifests.must_stay(one) and not (one["kind"] == "Secret" and manifests.name_of(one) in delivered):
-            add_fields(place, one, main)
+            add_fields(place, one, main, names)

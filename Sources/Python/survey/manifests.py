@@ -39,14 +39,7 @@ LEFT_OUT = re.compile(
 )
 # These may gain entries. Anywhere else, a new field changes what the object does.
 MAY_GROW = re.compile(r"|data|binaryData|(.*\.)?metadata(\.labels|\.annotations)?")
-# No generator makes these: a name of several plain words, such as `shop-postgresql.db.svc`, or the name of a setting.
-WRITTEN = re.compile(
-    rb"""(?<![^\s"':@=,/;&?])"""
-    rb"""([a-z]+\d{0,2}([_.-]([a-z]+\d{0,2}|\d{1,4}))+(?![^\s"':@=,/;&?])|[a-z]+(?=:\s|://|=))"""
-)
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*")
-# A part of a value that is long enough to be a password or a key. RepositoryDigests.swift splits texts alike.
-WORD = re.compile(rb"""[^\s"':@=,/;&?]{8,}""")
 # The taints that follow a node's conditions.
 OF_CONDITIONS = re.compile(r"node\.kubernetes\.io/(?!out-of-service)")
 
@@ -153,16 +146,3 @@ def renewable(data: dict[str, str]) -> Json:
     stems = {key.rpartition(".")[0] for key in issued}
     keys = [key for key, value in values.items() if key.rpartition(".")[0] in stems and b"PRIVATE KEY-----" in value]
     return data | dict.fromkeys(keys, "a private key") | issued
-
-
-def words(data: dict[str, str]) -> Json:
-    """A LabSurvey.SecretWords for each value of a Secret that no authority renews, by the path of its field."""
-
-    def of(text: bytes) -> list[str]:
-        return sorted(set(map(digest, WORD.findall(text))))
-
-    lasting = {key: value for key, value in renewable(data).items() if value and value == data[key]}
-    return {
-        f"data.{key}": {"plain": of(WRITTEN.sub(b" ", base64.b64decode(value))), "encoded": of(value.encode())}
-        for key, value in lasting.items()
-    }

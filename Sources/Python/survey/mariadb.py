@@ -199,7 +199,7 @@ class Relation:
             cells = ", ".join(f"CONCAT('=', {quoted(column)})" for column in self.columns)
             yield f"SELECT @n := count(*) FROM {name}; SELECT '', {cells} FROM {name} WHERE @n <= {self.most}"
         if self.type == "SEQUENCE":
-            yield f"SELECT next_not_cached_value, increment, cycle_option FROM {name}"
+            yield f"SELECT next_not_cached_value, increment, cycle_option, cache_size FROM {name}"
         if self.type == "SYSTEM VERSIONED":
             # A history cannot be edited, and is deleted from its oldest end.
             end = quoted((self.server.catalog["end"][self.key] or ["row_end"])[0])
@@ -211,7 +211,9 @@ class Relation:
         table = Table(f"{label(database)} {name}", self.columns)
         keys = printed_rows(place, output, table, self.most, (b"NULL", b"=")) if self.has_rows else {}
         if self.type == "SEQUENCE":
-            following, step, cycles = map(int, fields(next(output)))
+            following, step, cycles, cached = map(int, fields(next(output)))
+            # Only taking a value would show how far the server has come within its cache.
+            keys |= {"about": {"cached": str(position(cached * (abs(step) or 1)))}} if cached > 1 else {}
             keys["position"] = None if cycles else position((following if step >= 0 else -following) - 1)
         oldest = next(output).strip() if self.type == "SYSTEM VERSIONED" else None
         kind = self.type.lower() if self.type in ("VIEW", "SEQUENCE") else "table"

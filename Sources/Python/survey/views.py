@@ -16,6 +16,7 @@ from configuration import Configuration
 from mounts import Mount, is_at
 from place import Json, Place
 from processes import Process
+from rows import digest
 from system_folders import is_of_the_machine
 
 # The kubelet gives each container a file for its last words.
@@ -50,22 +51,33 @@ def texts_in(process: Process, mount: Mount) -> Iterator[str]:
                     yield COMMENT.sub("", file.read())
 
 
-def named_paths(place: Place, process: Process, own: list[Mount], points: set[str]) -> set[str]:
-    """The paths in its arguments, variables and mounted settings. Any other word could be a password."""
-    configuration, top, folder = Configuration(place, process), f"/proc/{process.pid}/root", process.link("cwd")
-    settings = [*configuration.arguments, *configuration.variables.values(), folder]
-    settings += [text for mount in own for text in texts_in(process, mount)]
-    # An entry point may link the path that its program knows to a new one.
-    for point in (point for point in points if os.path.islink(top + point)):
-        settings.append(os.path.join(os.path.dirname(point), os.readlink(top + point)))
-    found = set()
-    for word in set(WORD.findall("\n".join(settings))):
-        if word.startswith(("/", "./")) or folder != "/":
-            path = "/" + os.path.normpath(os.path.join(folder, word)).lstrip("/")
-            is_at_mount = word.startswith("/") and any(is_at(path, point) or is_at(point, path) for point in points)
-            if path != "/" and (is_at_mount or os.path.lexists(top + path)):
-                found.add(path)
-    return found
+class Paths:
+    """Finds the paths of a container in texts. Any other word could be a password."""
+
+    def __init__(self, process: Process, points: set[str]) -> None:
+        self.top, self.folder, self.points = f"/proc/{process.pid}/root", process.link("cwd"), points
+
+    def of(self, word: str) -> str | None:
+        if not word.startswith(("/", "./")) and self.folder == "/":
+            return None
+        path = "/" + os.path.normpath(os.path.join(self.folder, word)).lstrip("/")
+        is_at_mount = word.startswith("/") and any(is_at(path, point) or is_at(point, path) for point in self.points)
+        return files.shown(path) if path != "/" and (is_at_mount or os.path.lexists(self.top + path)) else None
+
+    def named(self, arguments: list[str]) -> Iterator[str]:
+        # An entry point may link the path that its program knows to a new one.
+        links = (point for point in self.points if os.path.islink(self.top + point))
+        targets = [os.path.join(os.path.dirname(link), os.readlink(self.top + link)) for link in links]
+        return filter(None, map(self.of, set(WORD.findall("\n".join([*arguments, self.folder, *targets])))))
+
+    def by_setting(self, settings: list[str]) -> dict[str, list[str]]:
+        """The first word of a line is taken for the name of its setting."""
+        found = defaultdict(set)
+        for words in filter(None, map(WORD.findall, set("\n".join(settings).splitlines()))):
+            name = words[words[0] == "export" and len(words) > 1]
+            for path in filter(None, map(self.of, words)):
+                found[digest(b"" if self.of(name) == path else name.encode())].add(path)
+        return {name: sorted(paths) for name, paths in found.items()}
 
 
 def written_in(process: Process, point: str) -> Iterator[str]:
@@ -125,10 +137,13 @@ class Reader:
         opened = (path for process in processes for path in process.descriptors.values())
         found = {
             "covered": filter(None, (self.source(folder, volumes) for folder in covered(paths))),
-            "named": named_paths(self.place, first, list(paths), points | left),
             "open": (path for path in opened if any(is_at(path, point) for point in points)),
             "written": (path for point in left for path in written_in(first, point)),
         }
+        configured, finder = Configuration(self.place, first), Paths(first, points | left)
+        settings = [f"{name}={value}" for name, value in configured.variables.items()]
+        settings += [text for mount in paths for text in texts_in(first, mount)]
+        view |= {"named": sorted(set(finder.named(configured.arguments))), "settings": finder.by_setting(settings)}
         return view | {key: sorted(set(map(files.shown, own))) for key, own in found.items()}
 
 

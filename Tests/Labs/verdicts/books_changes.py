@@ -9,7 +9,30 @@ def nightly(job):
     return tasks(f'cron: {{name: tidy, hour: "5", minute: "0", job: {job}}}')
 
 
+def as_postgres(sql):
+    return f'shell: runuser -u postgres -- psql -c "{sql}"'
+
+
+KEEPSAKES = tasks(
+    "shell: install -d -o postgres /var/backups/wal",
+    as_postgres("alter system set archive_command = 'cp %p /var/backups/wal/%f'"),
+    as_postgres("alter system set archive_mode = on"),
+    "shell: systemctl restart postgresql@15-main",
+    as_postgres("select pg_switch_wal(), pg_sleep(2)"),
+    "shell: umask 077; mkdir -p /etc/vault-copy; cd /etc/vault-copy; test -e phrase || openssl rand -hex 16 >phrase",
+    "shell: cd /tmp; seq 100 >theme.css; tar -czf theme.tgz theme.css",
+    "copy: {remote_src: true, src: /tmp/theme.tgz, dest: /opt/theme.tgz}",
+    "shell: tar -xf /opt/theme.tgz -C /srv/books",
+)
+
 CHANGES = {
+    "with-keepsakes": KEEPSAKES,
+    "archive-keeps-nothing": [("site.yml", "cp %p /var/backups/wal/%f", "test -f %p")],
+    "new-passphrase": [("site.yml", "test -e phrase || ", "")],
+    "ok-unpacked-and-compressed": [
+        ("site.yml", "seq 100 >theme.css", "seq 5 200 >theme.css"),
+        ("site.yml", "cp %p /var/backups/wal/%f", "gzip <%p >/var/backups/wal/%f.gz"),
+    ],
     "second-page": RENAMED_PHONE,
     "both-renamed": [*RENAMED_PHONE, ("templates/app.py", "name, phone", "name, telephone")],
     "not-restarted": [

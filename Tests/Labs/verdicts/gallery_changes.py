@@ -14,6 +14,9 @@ CHANGES = {
     "renamed-variable": [("compose.yml", "INSTANCE_ID", "INSTANCE")],
     "other-volume": [("compose.yml", "photos:/photos", "pictures:/photos")],
     "moved-mount": [MOVED],
+    "misspelt-variable": [MOVED, ("compose.yml", "PHOTOS: /photos", "PHOTO: /media")],
+    "with-inbox": [("compose.yml", '"photos:/photos"', '"photos:/photos", "pictures:/inbox"')],
+    "no-inbox": [("compose.yml", ', "pictures:/inbox"', "")],
     "renamed-and-moved": [
         MOVED,
         ("compose.yml", "PHOTOS: /photos", "PHOTOS: /media"),

@@ -47,6 +47,7 @@ def test_the_table_credits_only_what_a_job_has_read(drafted):
         "/srv/periodic": "tar",
         "/srv/personal": "personal",
         "/srv/third": "cp",
+        "/srv/mirrored": "rsync",
         "/srv/uploads": "uploads",
         "database /srv/app/app.db": "not known",
     }

@@ -61,6 +61,15 @@ def test_only_a_file_with_the_content_of_an_installed_one_is_a_copy(machine):
     assert copies == ["/var/lib/app/core.1f2e.css"]
 
 
+@pytest.mark.parametrize(("archive", "pack"), [("app.tar.gz", "tarfile"), ("app.zip", "zipfile")])
+def test_a_file_of_an_installed_archive_is_a_copy_until_it_is_edited(machine, archive, pack):
+    machine.run(f"""mkdir -p /opt /var/lib/app; cd /var/lib/app; echo 1 >index.php; echo 2 >config.php
+        python3 -m {pack} -c /opt/{archive} *.php; echo 3 >config.php; echo 1 >upload; echo cut >/opt/other.zip""")
+    read = machine.read("files", isForChange=True, settings=[f"/opt/{archive}", "/opt/other.zip"])
+    copies = [item["name"] for item in read.values() if item.get("isCopy") and "/app/" in item["name"]]
+    assert copies == ["/var/lib/app/index.php"]
+
+
 def test_a_value_is_kept_only_if_it_cannot_be_a_secret(machine):
     machine.run("""mkdir -p /srv/app; cd /srv/app
         printf '%s\\n' 'limit = 20480000' 'timeout 30s;' 'workers: 4' 'password = 123' 'token_ttl=1h' 'name = a' >a.conf

@@ -345,6 +345,22 @@ def test_a_name_that_a_chart_has_built_is_no_generated_word_of_a_secret(cluster)
     assert words("shop-postgresql.db.svc", "Zr41vBn0Qe") != first
 
 
+def test_a_claim_knows_the_jobs_that_mount_it(cluster):
+    def jobs():
+        return cluster.machine.read("kubernetes")["claim shop/data"]["about"]["jobs"]
+
+    def patch(pod):
+        change = json.dumps({"spec": {"jobTemplate": {"spec": {"template": {"spec": pod}}}}})
+        cluster.machine.run(f"kubectl patch cronjob backup -p '{change}'")
+
+    is_bound = "kubectl wait --for=jsonpath={.status.phase}=Bound pvc/data"
+    cluster.machine.serve(CONTROLLERS, until=is_bound)
+    patch({"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]})
+    assert jobs() == ""
+    patch({"containers": [{"name": "web", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}]})
+    assert jobs() == "shop/backup"
+
+
 def test_the_numbers_of_a_workload_are_kept_and_those_of_a_secret_are_not(cluster):
     cluster.machine.run("""kubectl patch deployment web -p '{"spec": {"progressDeadlineSeconds": 3600}}'
         kubectl set env deployment/web TIMEOUT=30s PIN=48151623

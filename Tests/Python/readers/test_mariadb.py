@@ -56,6 +56,16 @@ def test_each_loss_is_seen_and_the_same_made_again_is_none(wiki):
     }
 
 
+def test_a_sequence_that_restarts_within_its_cache_cannot_be_judged(wiki):
+    def restarted(number):
+        wiki.run(sql("USE wiki; CREATE OR REPLACE SEQUENCE bill START 5000 MINVALUE 1 CACHE 100; DO NEXTVAL(bill)"))
+        return wiki.losses(sql(f"ALTER SEQUENCE wiki.bill RESTART WITH {number}"), "mariadb")
+
+    assert restarted(5100) == {}
+    assert restarted(5001) == {"sequence bill": ["not seen"]}
+    assert restarted(5000) == {"sequence bill": ["position"]}
+
+
 def test_without_the_password_of_root_it_gets_in_as_the_owner_of_the_data(wiki):
     wiki.run(sql("ALTER USER root@localhost IDENTIFIED BY 'unknown'"))
     assert wiki.read("mariadb")["table page"]["count"] == 2

@@ -6,6 +6,7 @@ import pytest
 
 CLAIMS = {"shop/data": {"volume": "pv", "path": "", "node": "", "uid": "first"}}
 HIDDEN = {"volume of claim shop/data": ["use by shop/app"]}
+UNSURE = {"volume of claim shop/data": ["not seen"]}
 WHOLE = "mount --bind $claim /srv/data"
 
 
@@ -45,15 +46,23 @@ def disk(machine):
         (f"{WHOLE}; mount -t tmpfs tmpfs /srv/data/new", {}),
         ("mount -m --bind $claim/old* '/srv/data/old scans'", {}),
         ("mount --bind $claim /srv/store", HIDDEN),
-        ("mount --bind $claim /srv/store; export FILES=file:///srv/store", {}),
+        ("mount --bind $claim /srv/store; export FILES=file:///srv/store", UNSURE),
         ("mount --bind $claim /srv/store; rmdir /srv/data; ln -s store /srv/data", {}),
-        ("mount --bind $claim /srv/store; echo 'files: /srv/store' >/srv/log", {}),
+        ("mount --bind $claim /srv/store; echo 'files: /srv/store' >/srv/log", UNSURE),
         ("mount --bind $claim /srv/store; export FILE=/srv/store; sleep 0.1; mkdir '/srv/data/old scans'", HIDDEN),
     ],
 )
 def test_a_new_pod_must_see_the_files_of_the_old_one(machine, script, losses):
     before = survey_pod(machine, "a" * 32, WHOLE)
     assert before.lost_in(survey_pod(machine, "b" * 32, script)) == losses
+
+
+@pytest.mark.usefixtures("disk")
+@pytest.mark.parametrize("setting", ["export FILES=file://{}", "echo '  files: {}' >/srv/log", "echo {} >/srv/log"])
+def test_a_mount_may_move_with_the_setting_that_has_named_it(machine, setting):
+    before = survey_pod(machine, "a" * 32, f"{WHOLE}; {setting.format('/srv/data')}")
+    after = survey_pod(machine, "b" * 32, f"mount --bind $claim /srv/store; {setting.format('/srv/store')}")
+    assert before.lost_in(after) == {}
 
 
 @pytest.mark.usefixtures("disk")
@@ -69,4 +78,4 @@ def test_a_pod_keeps_a_folder_that_a_restore_has_replaced(machine):
 def test_of_its_settings_only_paths_are_kept(machine):
     reading = survey_pod(machine, "a" * 32, f"{WHOLE}; export FILES=/srv/data/files KEY=/hunter2 WORD=hunter2")
     (view,) = reading.answer["views"].values()
-    assert "/srv/data/files" in view["named"] and "hunter2" not in str(view)
+    assert ["/srv/data/files"] in view["settings"].values() and "hunter2" not in str(view)

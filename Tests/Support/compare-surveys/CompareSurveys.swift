@@ -22,7 +22,8 @@ import Surveys
         return (found.differences + found.unseen).reduce(into: [:]) { losses, finding in
             let (item, changes) = (finding.item, gone.contains(finding.item.id) ? [.gone] : finding.changes)
             losses["\(item.kind.rawValue) \(item.name)", default: []] +=
-                changes.isEmpty ? ["not seen"] : changes.map(Self.name).sorted()
+                changes.isEmpty || found.unseen.contains(finding)
+                ? ["not seen"] : changes.map(Self.name).sorted()
         }
     }
 

@@ -93,6 +93,13 @@ struct RoleComparisonTests {
         #expect(!renamed.contains { $0.isFailure })
     }
 
+    @Test func `a new role does not make up for a right that another role has lost`() {
+        let other = Self.role("other", shop.grants, for: ["shop/other"])
+        let found = differences([shop], [Self.role("shop", [], for: ["shop/shop"]), other])
+        #expect(
+            found.contains { $0.weight == .lost && $0.sentence.contains("may no longer read kv/data/shop") })
+    }
+
     @Test func `a role may admit fewer accounts`() {
         #expect(differences([Self.role("shop", shop.grants, for: ["*/shop"])], [shop]).isEmpty)
     }

@@ -130,7 +130,6 @@ struct HiddenDataTests {
         #expect(reasons { $0.named = ["/store"] } == [])
         #expect(reasons { $0.named = ["/store/a"] } == [])
         #expect(reasons { $0.open = ["/store/a"] } == [])
-        #expect(reasons(image: "web:2") { _ in } == [])
         #expect(reasons { _ in } == ["no setting names the new path"])
         #expect(reasons(image: "web:2") { $0.named = ["/data"] } == ["a setting still names the old path"])
         let misspelt = reasons { view in
@@ -138,6 +137,56 @@ struct HiddenDataTests {
             view.written = ["/data"]
         }
         #expect(misspelt == ["the program still writes to the old path"])
+    }
+
+    private func comparison(from before: LabSurvey, to after: LabSurvey, origins: Origins = Origins())
+        -> SurveyComparison
+    {
+        let kept = KeptData(from: before, to: after, origins: origins, churn: Churn())
+        return SurveyComparison(of: kept, churn: Churn(), allowing: [])
+    }
+
+    @Test func `a new setting or a new image does not show that the program has followed its mount`() {
+        func doubts(image: String = "web:1", _ settings: [String: Set<String>]) -> [String] {
+            let before = lab(Pod(edit: { $0.settings = ["FILES": ["/data"]] }))
+            let moved = Pod(image: image, mounts: ["/store": "claim app/data:"]) { $0.settings = settings }
+            let found = comparison(from: before, to: lab(moved))
+            #expect(found.differences.isEmpty)
+            return found.unseen.compactMap { $0.doubt?.words }
+        }
+        #expect(doubts(["FILES": ["/store"]]) == [])
+        #expect(doubts(["FILE": ["/store"]]) == ["so it is not known whether the program reads it"])
+        #expect(doubts(image: "web:2", [:]) == ["so it is not known whether the new image looks there"])
+    }
+
+    @Test func `an empty volume that loses its mount is unproven`() {
+        let items = Self.claim(folders: [])
+        func found(_ pod: Pod) -> SurveyComparison {
+            comparison(from: lab(Pod(), items: items), to: lab(pod, items: items))
+        }
+        #expect(!found(Pod(image: "web:2")).hasFindings)
+        let dropped = found(Pod(mounts: ["/data": nil]))
+        #expect(dropped.differences.isEmpty)
+        #expect(dropped.unseen.map { $0.doubt?.words } == ["but it is empty in the lab"])
+    }
+
+    @Test func `a claim that its only job no longer mounts is unproven, unless it has the backups`() {
+        func cluster(mountedBy jobs: String) -> LabSurvey {
+            var items = Self.claim() + [Item(.cronJob, "app/import", in: "kubernetes")]
+            items[0].about = ["jobs": jobs]
+            return lab(items: items)
+        }
+        let before = cluster(mountedBy: "app/import")
+        #expect(!comparison(from: before, to: before).hasFindings)
+        #expect(!comparison(from: before, to: cluster(mountedBy: "app/import-v2")).hasFindings)
+        #expect(
+            comparison(from: before, to: cluster(mountedBy: "")).unseen.map(\.words) == [
+                "kubernetes: claim app/data is no longer mounted by the job app/import, "
+                    + "and it is not known whether that job needs its files"
+            ])
+        var origins = Origins()
+        origins.backups = ["box": ["/mnt/data/dump.sql"]]
+        #expect(!comparison(from: before, to: cluster(mountedBy: ""), origins: origins).hasFindings)
     }
 
     @Test func `a setting may not move without its mount, but it may be left to its default`() {

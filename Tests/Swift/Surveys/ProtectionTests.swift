@@ -42,4 +42,21 @@ struct ProtectionTests {
         #expect(lapses(from: untried, to: ["archives": "yes"]).isEmpty)
         #expect(lapses(from: [lapse: "WHY"], to: [lapse: "WHY"]).isEmpty)
     }
+
+    @Test func `a segment that was reported as archived must be somewhere`() {
+        func archiving(to paths: [String]) -> LabSurvey {
+            var survey = lab(["archives": "yes", "segment": "0007"])
+            survey.noteSegments(among: paths)
+            return survey
+        }
+        func certainties(from before: LabSurvey, to after: LabSurvey) -> [Bool] {
+            Protection(before: before, after: after).findings.map { $0.doubt == nil }
+        }
+        let kept = archiving(to: ["/backup/0007-5f3a.gz"])
+        let lost = archiving(to: ["/backup/0006-11c0.gz"])
+        #expect(certainties(from: kept, to: kept) == [])
+        #expect(certainties(from: kept, to: lost) == [true])
+        #expect(certainties(from: lab(["may archive": "yes"]), to: lost) == [false])
+        #expect(certainties(from: lost, to: lost) == [])
+    }
 }

@@ -25,6 +25,7 @@ extension Profile {
                 continue
             }
             words.formUnion(text.components(separatedBy: Self.betweenWords).filter { $0.utf8.count >= 8 })
+            words.formUnion(Self.phrases(in: text))
         }
         // In YAML, a value may end with the bracket of its mapping.
         let bare = words.map { $0.trimmingCharacters(in: CharacterSet(charactersIn: "{}[]()")) }
@@ -32,6 +33,14 @@ extension Profile {
         return found.intersection(survey.contentDigests.union(wantedWords))
     }
 
-    /// As `WORD` in `survey/manifests.py` has it.
+    /// As `PHRASE` in `survey/secret_words.py` has them.
+    private static func phrases(in text: String) -> [String] {
+        let runs = text.utf8.split { $0 != UInt8(ascii: " ") && isalpha(Int32($0)) == 0 }
+        return runs.filter { $0.count(where: { $0 == UInt8(ascii: " ") }) >= 2 }.map {
+            String(decoding: $0, as: UTF8.self).trimmingCharacters(in: .whitespaces)
+        }
+    }
+
+    /// As `WORD` has it there.
     private static let betweenWords = CharacterSet(charactersIn: " \t\r\n\"':@=,/;&?")
 }

@@ -28,6 +28,7 @@ extension BackupJobs {
         let lab = LabAccess(try profile.testbed(in: sandbox), of: profile)
         let survey = try await scratch.survey()
         for one in stores { _ = try? await lab.run(one.store.prepare, of: one.store) }
+        try await Self.markAsEdited(in: survey, of: lab)
         let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey, byHand: byHand)
         try await self.init(running: found, in: lab, of: sandbox, survey: survey, stores: stores, ends: nil) {
             number, job in

@@ -36,6 +36,9 @@ struct LocatedData {
 
         for place in deserted { reportIfMostlyLost(place, contents: data.contents(of: place.files)) }
         reportHidden(among: lasting.filter { !reportedIDs.contains($0.item.id) }, of: data, search)
+        let reported = Set(findings.map(\.item.id))
+        findings += UntriedMounts(before: first, after: last, backups: origins.backups).findings(by: search)
+            .filter { !reported.contains($0.item.id) }
         // An item that is reported as lost must not also be listed as moved.
         moves.remove(where: reportedIDs.contains)
     }

@@ -30,12 +30,18 @@ struct ContainerView: Codable, Sendable, Equatable {
     var mounts: [Mount]
     /// The stored folders that have files, and that another mount covers.
     var covered: Set<String> = []
-    /// The paths in its arguments, variables and mounted settings, and its working folder.
+    /// Its working folder, the paths in its arguments, and those to which its old paths are linked.
     var named: Set<String> = []
+    /// The paths in its variables and mounted settings, by a digest of the name under which they are set.
+    ///
+    /// Unlike an argument, a setting that the program does not know is ignored.
+    var settings: [String: Set<String>]?
     /// The paths in its mounts that it has open.
     var open: Set<String> = []
     /// What it has written since its start at the paths where the first survey had other mounts.
     var written: Set<String> = []
+
+    var allNamed: Set<String> { named.union((settings ?? [:]).values.joined()) }
 
     var mountsOfData: [Mount] { mounts.filter { $0.source != nil } }
 

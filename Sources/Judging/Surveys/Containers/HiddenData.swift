@@ -4,8 +4,8 @@ struct HiddenData {
     let container: LabSurvey.Container
     /// The path at which that container had mounted the files.
     let point: String
-    /// What has become of the first file, in words that can end a sentence; empty if it is no longer mounted.
-    let remark: String
+    /// What has become of the first file; the remark is empty if it is no longer mounted.
+    var miss: PathChange.Miss
     let files: [LabFile]
 
     /// The findings for a recovery, whose other rules report the files and the containers that are gone.
@@ -26,6 +26,7 @@ extension HiddenData {
     /// Compares what the containers of two surveys see.
     struct Search {
         private typealias Container = LabSurvey.Container
+        private typealias Miss = PathChange.Miss
 
         /// A file, or a folder within one whose files the survey does not list.
         private struct Sighting {
@@ -88,11 +89,13 @@ extension HiddenData {
             let ids = Set(hidden.files.map(\.item.id))
             let tables = before.items(.table).filter { $0.parentID.map(ids.contains) == true }
             let amount = (hidden.files.map(\.item) + tables).amountInWords ?? "the files"
+            let verb = hidden.miss.doubt == nil ? "is" : "may be"
             let words =
-                "is hidden from \(hidden.container.title), which had \(amount) in \(hidden.point)\(hidden.remark)"
+                "\(verb) hidden from \(hidden.container.title), which had \(amount) in \(hidden.point)\(hidden.miss.remark)"
             return .init(
                 item: before.items(.claim).first { $0.name == root.claim } ?? root,
-                changes: [.hidden(from: hidden.container.workload, words: words)])
+                changes: [.hidden(from: hidden.container.workload, words: words)],
+                doubt: hidden.miss.doubt.map { .undecided($0) })
         }
 
         private func failure(on machine: String) -> LabSurvey.Unread? {
@@ -116,28 +119,29 @@ extension HiddenData {
             -> [HiddenData]
         {
             let successors = successors(of: container)
-            let remarks: [String?]
+            let misses: [Miss?]
             if successors.isEmpty {
                 let mayBeUnread =
                     failure(on: container.place) != nil
                     || after.mayLack(.init(.container, container.name, in: container.place), unlike: before)
                 guard followsRemovedContainers, !mayBeUnread else { return [] }
-                remarks = seen.map { isStillInUse($0) ? nil : "; that container is gone" }
+                misses = seen.map { isStillInUse($0) ? nil : Miss(remark: "; that container is gone") }
             } else {
                 // One that does not run has no view, and is left to the checks of health.
                 let each = successors.compactMap {
-                    self.remarks(on: seen, of: container, with: view, for: $0)
+                    self.misses(among: seen, of: container, with: view, for: $0)
                 }
-                remarks = seen.indices.map { index in
+                misses = seen.indices.map { index in
                     each.contains { $0[index] == nil } ? nil : each.first?[index] ?? nil
                 }
             }
-            let missed = zip(seen, remarks).filter { $1 != nil }
+            let all = zip(seen, misses).compactMap { one, miss in miss.map { (one, $0) } }
+            let missed = all.filter { $1.doubt == nil } + all.filter { $1.doubt != nil }
             let byRoot = Dictionary(grouping: missed) { $0.0.file.root.id }
             return byRoot.sorted { $0.key < $1.key }.map { _, own in
                 var ids: Set<String> = []
                 return HiddenData(
-                    container: container, point: own[0].0.paths[0].point, remark: own[0].1 ?? "",
+                    container: container, point: own[0].0.paths[0].point, miss: own[0].1,
                     files: own.map(\.0.file).filter { ids.insert($0.item.id).inserted })
             }
         }
@@ -165,10 +169,10 @@ extension HiddenData {
             }
         }
 
-        /// For each sighting, the remark if the successor misses it, or else nil; nil if the successor does not run.
-        private func remarks(
-            on seen: [Sighting], of old: Container, with oldView: ContainerView, for new: Container
-        ) -> [String?]? {
+        /// For each sighting, why the successor misses it, or else nil; nil if the successor does not run.
+        private func misses(
+            among seen: [Sighting], of old: Container, with oldView: ContainerView, for new: Container
+        ) -> [Miss?]? {
             guard let view = after.views?[new.id] else { return nil }
             let moves = seen.map { one in
                 view.paths(of: one.stored).flatMap { new in
@@ -178,18 +182,19 @@ extension HiddenData {
             let change = PathChange(
                 of: Array(moves.joined()), from: oldView, to: view, hasNewImage: old.image != new.image)
             return zip(seen, moves).map { one, own in
-                guard let point = view.paths(of: one.stored).first?.point else { return "" }
+                guard let point = view.paths(of: one.stored).first?.point else { return Miss(remark: "") }
                 if let same = own.first(where: { $0.old == $0.new }) {
                     let isLeft = change.hasLeft(same.new, in: point)
-                    return isLeft ? "; a setting now names another path instead" : nil
+                    return isLeft ? Miss(remark: "; a setting now names another path instead") : nil
                 }
                 // The change may have moved the file itself, within a mount that has stayed.
                 let throughOldMounts = oldView.paths(of: one.stored).map(\.path)
                 if own.contains(where: { throughOldMounts.contains($0.new) }) { return nil }
-                let reasons = own.map(change.reasonForMissing)
-                guard !reasons.contains(nil), let reason = reasons[0] else { return nil }
-                let isSamePoint = point == one.paths[0].point
-                return "; that is now in \(isSamePoint ? "another folder there" : point), and \(reason)"
+                let reasons = own.compactMap(change.miss)
+                guard reasons.count == own.count, var miss = reasons.first else { return nil }
+                let place = point == one.paths[0].point ? "another folder there" : point
+                miss.remark = "; that is now in \(place), and \(miss.remark)"
+                return miss
             }
         }
     }

@@ -9,6 +9,10 @@ extension LabSurvey {
     package func hiddenData(in later: LabSurvey) -> (hidden: [String], doubts: [String]) {
         let data = DataItems(in: self, origins: Origins())
         let findings = LocatedData(data, from: self, to: later, origins: Origins(), churn: Churn()).findings
-        return (findings.filter(\.isHidden).map(\.words), later.unread.map { "not read: \($0)" })
+        let hidden = findings.filter(\.isHidden)
+        return (
+            hidden.filter { $0.doubt == nil }.map(\.words),
+            hidden.filter { $0.doubt != nil }.map(\.words) + later.unread.map { "not read: \($0)" }
+        )
     }
 }

@@ -22,8 +22,19 @@ struct PathChange {
         }
     }
 
+    /// Why a program misses a file, or may miss it.
+    struct Miss {
+        /// Words that can end a sentence.
+        var remark: String
+        /// Why the lab cannot tell; nil if the program does miss the file.
+        var doubt: String?
+    }
+
     private let view: ContainerView
+    private let named: Set<String>
     private let newlyNamed: Set<String>
+    /// Those of them that only a setting with a new name has. That name may be misspelt.
+    private let ofNewSettings: Set<String>
     /// The paths that it no longer names, if it now names one that has none of its files.
     private var replaced: Set<String> = []
     private let hasNewImage: Bool
@@ -32,12 +43,15 @@ struct PathChange {
 
     init(of moves: [Move], from old: ContainerView, to new: ContainerView, hasNewImage: Bool) {
         view = new
-        newlyNamed = new.named.subtracting(old.named)
+        named = new.allNamed
+        newlyNamed = named.subtracting(old.allNamed)
+        let oldSettings = (new.settings ?? [:]).filter { old.settings?[$0.key] != nil }
+        ofNewSettings = newlyNamed.subtracting(new.named).subtracting(oldSettings.values.joined())
         self.hasNewImage = hasNewImage
         foldersInUse = Set(moves.filter { $0.old != $0.new && new.hasOpen($0.new) }.map(\.newFolder))
         // A new image names new paths of its own.
         let namesOtherPlace = newlyNamed.contains { path in !moves.contains { $0.new.isAt(path) } }
-        if namesOtherPlace, !hasNewImage { replaced = old.named.subtracting(new.named) }
+        if namesOtherPlace, !hasNewImage { replaced = old.allNamed.subtracting(named) }
     }
 
     /// Whether a setting that named a file or its folder now names another place, although the file has stayed.
@@ -45,24 +59,33 @@ struct PathChange {
     /// - Parameter point: The point of the file's mount.
     func hasLeft(_ file: String, in point: String) -> Bool {
         replaced.contains { $0.isAt(point) && file.isAt($0) && !view.hasOpen($0) }
-            && !view.named.contains(where: file.isAt)
+            && !named.contains(where: file.isAt)
     }
 
-    /// Why the program misses a file, in words for the user; nil if it has followed the move.
-    func reasonForMissing(_ move: Move) -> String? {
+    /// Returns nil if the program has followed the move.
+    func miss(of move: Move) -> Miss? {
         if view.hasOpen(move.new) { return nil }
-        if view.written.contains(where: move.old.isAt) { return "the program still writes to the old path" }
-        if newlyNamed.contains(where: move.new.isAt) { return nil }
-        let namesOldPath = view.named.contains { path in
+        if view.written.contains(where: move.old.isAt) {
+            return Miss(remark: "the program still writes to the old path")
+        }
+        let aroundFile = newlyNamed.filter(move.new.isAt)
+        if !aroundFile.isSubset(of: ofNewSettings) { return nil }
+        let namesOldPath = named.contains { path in
             path.isAt(move.oldFolder) && move.old.isAt(path) && !move.new.isAt(path)
         }
-        if namesOldPath { return "a setting still names the old path" }
-        if foldersInUse.contains(move.newFolder) || newlyNamed.contains(where: { $0.isAt(move.newFolder) }) {
-            return nil
+        if namesOldPath, aroundFile.isEmpty { return Miss(remark: "a setting still names the old path") }
+        let inNewFolder = newlyNamed.filter { $0.isAt(move.newFolder) }
+        if foldersInUse.contains(move.newFolder) || !inNewFolder.isSubset(of: ofNewSettings) { return nil }
+        if !aroundFile.isEmpty || !inNewFolder.isEmpty {
+            return Miss(
+                remark: "only a new setting names that path",
+                doubt: "so it is not known whether the program reads it")
         }
         // A new release may have another default. That does not explain a `subPath` that was added or dropped.
         let isNested = move.oldFolder.isAt(move.newFolder) || move.newFolder.isAt(move.oldFolder)
-        return hasNewImage && !isNested ? nil : "no setting names the new path"
+        return Miss(
+            remark: "no setting names the new path",
+            doubt: hasNewImage && !isNested ? "so it is not known whether the new image looks there" : nil)
     }
 }
 

@@ -91,7 +91,9 @@ package struct Protection {
         guard hasArchived || mayHaveArchived else { return [] }
         return primaries.compactMap { primary in
             let failure = primary.about["archiving fails"]
-            guard let why = failure ?? primary.about["archiving is off"] else { return nil }
+            guard let why = failure ?? primary.about["archiving is off"] else {
+                return lostSegment(of: primary, after: oldServers)
+            }
             let words =
                 hasArchived
                 ? "no longer archives its WAL, since \(why)"
@@ -99,6 +101,16 @@ package struct Protection {
             // A failure may go away by itself, but archiving that is turned off does not come back.
             return finding(primary, Lapse(aspect: "archiving", words: words, mayPass: failure != nil))
         }
+    }
+
+    /// A command may report success and keep nothing. One whose segments were not found before either is not judged.
+    private func lostSegment(of primary: LabSurvey.Item, after oldServers: [LabSurvey.Item]) -> Finding? {
+        let wasFound = oldServers.compactMap(\.isSegmentFound)
+        guard primary.isSegmentFound == false, !wasFound.contains(false) else { return nil }
+        let words = "reports a segment of its WAL as archived, which no machine and no bucket has"
+        var lost = finding(primary, Lapse(aspect: "archiving", words: words))
+        if wasFound.isEmpty { lost.doubt = .undecided("and it is not known where it kept the earlier ones") }
+        return lost
     }
 
     /// The subscriptions are not compared by name, because one that is created again may have another name.

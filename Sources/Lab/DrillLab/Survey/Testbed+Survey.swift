@@ -50,6 +50,7 @@ extension Testbed {
         }
         var survey = LabSurvey(joining: answers + [LabSurvey(running: machines)])
         survey.nameWhatNoReaderReached()
+        survey.noteSegments(among: try await copies(ofSegments: survey.archivedSegments, on: machines))
         return survey
     }
 

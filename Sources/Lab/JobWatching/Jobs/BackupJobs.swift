@@ -130,6 +130,15 @@ package struct BackupJobs {
         }
     }
 
+    /// Makes the plain files of the data look edited, since an incremental job reads no file that it has copied before.
+    package static func markAsEdited(in survey: LabSurvey, of lab: LabAccess) async throws {
+        let files = LabData(in: survey).parts.filter { $0.server == nil }.flatMap(\.watchedFiles)
+        let paths = Dictionary(grouping: files, by: \.machine).mapValues {
+            $0.map(\.path).joined(separator: "\0")
+        }
+        _ = try await lab.lines(on: Array(paths.keys), input: paths) { _ in "xargs -0 touch -chm -- || true" }
+    }
+
     private func run(_ scheduled: ScheduledJob, watching data: [String: Set<String>]) async throws -> Job {
         try scheduled.checkSchedule()
         let lab = lab

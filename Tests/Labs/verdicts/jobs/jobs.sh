@@ -6,7 +6,7 @@ script() {
 }
 unit() { printf '%s\n' "${@:2}" >"/etc/systemd/system/$1"; }
 
-for name in lost timed first second third uploads periodic personal; do
+for name in lost timed first second third uploads periodic personal mirrored; do
     mkdir /srv/$name
     for number in 1 2 3; do echo $name $number >/srv/$name/$number; done
 done
@@ -53,7 +53,11 @@ unit unstarted.timer '[Timer]' OnUnitActiveSec=1d Unit=forgotten.service '[Insta
 unit no-day.timer '[Timer]' OnCalendar=02-30 Unit=forgotten.service '[Install]' WantedBy=timers.target
 systemctl enable --now unstarted.timer no-day.timer
 
-apt-get install --yes anacron libpam-systemd
+apt-get install --yes anacron libpam-systemd rsync
+# This job has run before, and so skips each file but the new one.
+echo '0 3 1 1 * root rsync -a /srv/mirrored /var/backups' >/etc/cron.d/mirror
+rsync -a /srv/mirrored /var/backups
+echo new >/srv/mirrored/4
 echo '7 15 periodic tar -cf /var/backups/periodic.tar /srv/periodic' >>/etc/anacrontab
 
 # Only Ann's timer runs while she is not logged in.

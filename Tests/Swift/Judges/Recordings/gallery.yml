@@ -5,6 +5,10 @@ gallery-other-volume:
 gallery-moved-mount:
   {lab: gallery, change: moved-mount, result: failed,
    says: ["that is now in /media, and a setting still names the old path"]}
+gallery-misspelt-variable:
+  {lab: gallery, change: misspelt-variable, result: unproven, says: ["only a new setting names that path"]}
+gallery-empty-volume:
+  {lab: gallery, base: with-inbox, change: no-inbox, result: unproven, says: ["/inbox, but it is empty in the lab"]}
 gallery-renamed-and-moved: {lab: gallery, change: renamed-and-moved, result: passed}
 gallery-restored: {lab: gallery, drill: Restore, result: passed}
 gallery-not-restarted:

@@ -4,7 +4,7 @@ root: ../..
 production: {networks: [192.0.2.1]}
 machines:
   box: {memory: 256MiB}
-image: {user: deploy, offers: [nginx-light, anacron, libpam-systemd]}
+image: {user: deploy, offers: [nginx-light, anacron, libpam-systemd, rsync]}
 provision:
   - {on: box, script: jobs.sh}
   - {on: box, script: sites.sh}
