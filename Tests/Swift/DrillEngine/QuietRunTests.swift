@@ -90,9 +90,16 @@ struct QuietRunTests {
             }
             lab.onRun = { self.made.withLock { $0 += 1 } }
             let runs = QuietRuns(lab: lab, cache: cache, shared: shared, mayReboot: true)
-            var surveys = SurveyRecord(before: survey(), plainRuns: try await runs.plain(in: .queue) { _ in })
-            let slot = try await queue.acquire(memoryMB: 1)
-            defer { slot.release() }
+            return try await runs.besidePlainRuns(say: { _ in }) {
+                let slot = try await queue.acquire(memoryMB: 1)
+                defer { slot.release() }
+                return try await verdict(of: one, with: runs)
+            }
+        }
+
+        private func verdict(of one: Case, with runs: QuietRuns) async throws -> Verdict {
+            var surveys = SurveyRecord(
+                before: survey(), plainRuns: try await runs.plain(in: .beside) { _ in })
             let after = survey(without: [one.lacks], isRestarted: one.restarts)
             surveys.readings = [.init(after, length: one.seconds, wait: .init(from: 0, to: 1))]
             surveys.plainRequests = one.requests ? ["R.md:3"] : []
@@ -109,6 +116,20 @@ struct QuietRunTests {
             verdict.survey?.quietRuns = Set(plans ?? []).sorted()
             return verdict
         }
+    }
+
+    @Test(.timeLimit(.minutes(1))) func `a case begins while the first quiet run still lasts`() async throws {
+        let host = try Host()
+        let (begun, begin) = AsyncStream.makeStream(of: Void.self)
+        var lab = ImaginedLab { _ in Churn() }
+        lab.onRun = { for await _ in begun {} }
+        let runs = QuietRuns(lab: lab, cache: host.cache, shared: .init(), mayReboot: true)
+        let plain = try await runs.besidePlainRuns(say: { _ in }) {
+            #expect(await runs.cachedPlainRuns() == nil)
+            begin.finish()
+            return try await runs.plain(in: .beside) { _ in }
+        }
+        #expect(plain.map(\.plan.restarts) == [false, true])
     }
 
     /// Knuth's generator for MMIX.
@@ -171,7 +192,7 @@ struct QuietRunTests {
 struct ImaginedLab: QuietRunSource {
     var backup: String?
     var queue: Admission?
-    var onRun: @Sendable () -> Void = {}
+    var onRun: @Sendable () async throws -> Void = {}
     let churn: @Sendable (QuietRun.Plan) throws -> Churn
 
     func key(of plan: QuietRun.Plan) -> CacheKey {
@@ -183,9 +204,13 @@ struct ImaginedLab: QuietRunSource {
     func run(_ plan: QuietRun.Plan, in place: QuietRuns.Place, goesOn: (QuietRun) async throws -> Bool)
         async throws
     {
-        let slot: Slot? = if case .queue = place { try await queue?.acquire(memoryMB: 1) } else { nil }
+        var slot: Slot?
         defer { slot?.release() }
-        onRun()
+        if case .ahead(let then) = place {
+            slot = try await queue?.acquire(memoryMB: 1)
+            await then()
+        }
+        try await onRun()
         for stage in plan.stages where try await !goesOn(QuietRun(stage, churn: churn(stage))) { return }
     }
 }

@@ -25,6 +25,10 @@ struct Attempt: Sendable {
         }
         var ended = await runner.record
         try await WindUp(error: endingError).run(in: lab, &ended)
+        // It throws only if the run is interrupted.
+        do { if ended.cutOff == nil { try await lab.addPlainRuns(to: &ended) } } catch {
+            ended.ending = Objection(CancellationError(), cause: .survey)
+        }
         self.lab = lab
         record = ended
         verdict = Ruling.verdict(on: ended)

@@ -41,13 +41,13 @@ extension RunningLab {
     package func survey(
         untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,
         endsAtFinalLoss: Bool = false,
-        by compare: (LabSurvey) -> SurveyComparison
+        by compare: (LabSurvey) async throws -> SurveyComparison
     ) async throws -> (survey: LabSurvey, comparison: SurveyComparison) {
         let deadline = ContinuousClock.now + timeout
         var isFirstSurvey = true
         while true {
             let latestSurvey = try await settledSurvey(withData: withData, after: before)
-            let comparison = compare(latestSurvey)
+            let comparison = try await compare(latestSurvey)
             let isFinal = endsAtFinalLoss && comparison.hasFinalLoss
             let waitingMayHelp = comparison.mayPass && !isFinal && .now < deadline
             let needsSecondSurvey = readsTwice && isFirstSurvey && !isFinal && !comparison.differences.isEmpty

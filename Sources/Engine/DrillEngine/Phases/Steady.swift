@@ -21,11 +21,9 @@ struct FirstSurvey: Phase {
         record.rules = scenario.rules
         try await unprovenOnError(cause, notHealthyAtStart) { try await scenario.arrange?() }
         let system = lab.system
-        // If the shared quiet runs do not exist yet, they are made now, in a second sandbox beside the case's own.
-        let sharedQuietRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
         let began = lab.now
         let before = try await firstSurvey(of: system, in: lab, withData: record.surveysData)
-        var survey = SurveyRecord(before: before, plainRuns: sharedQuietRuns)
+        var survey = SurveyRecord(before: before, plainRuns: [])
         survey.seconds = lab.now - began
         addPathsAndRequestsOfSection(to: &survey)
         record.survey = survey

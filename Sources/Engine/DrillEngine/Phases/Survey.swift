@@ -14,30 +14,35 @@ package struct Survey: Phase {
     package init(settling: Duration) { self.settling = settling }
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let rules = record.rules, var survey = record.survey else { return }
+        guard let rules = record.rules, let begun = record.survey else { return }
         let system = lab.system
         lab.say("comparing the lab with its state before \(record.event)")
         let began = lab.now
         let labAgeBeforeSurvey = lab.draft.age
         // Services may still be starting. A recovery may also bring a claim back, but a change does not.
         var announced: [String] = []
+        // A wait for the shared quiet runs follows a reading, and so does not count towards its time.
+        var read = (at: began, labAge: labAgeBeforeSurvey)
         let (after, comparison) = try await system.survey(
-            untilLike: survey.before, withData: record.surveysData,
+            untilLike: begun.before, withData: record.surveysData,
             within: min(settling, .seconds(120) * lab.slowdown), endsAtFinalLoss: record.change != nil
-        ) { [survey, record] found in
-            let comparison = survey.compare(found, by: rules)
+        ) { found in
+            read = (lab.now, lab.draft.age)
+            try await lab.addPlainRuns(to: &record)
+            let comparison = (record.survey ?? begun).compare(found, by: rules)
             let lines = record.mayQuoteBackup ? [] : comparison.differences.prefix(3).map(\.words)
             for line in lines where !announced.contains(line) { lab.say("this differs so far: \(line)") }
             announced += lines
             return comparison
         }
+        var survey = record.survey ?? begun
         // The verdict reports how long the surveys took, up to and including the first comparison.
         let isFirstComparison = survey.readings.isEmpty
-        if isFirstComparison { survey.seconds += lab.now - began }
+        if isFirstComparison { survey.seconds += read.at - began }
         if record.surveysData { survey.reasonToRestart = comparison.reasonToRestart }
         // A quiet run must last as long as the lab has run, because more data changes by itself in a longer time.
         // A wait that timed out, as for a service that never starts, would only make the quiet run minutes longer.
-        let secondsForQuietRun = comparison.mayPass ? labAgeBeforeSurvey : lab.draft.age
+        let secondsForQuietRun = comparison.mayPass ? labAgeBeforeSurvey : read.labAge
         var reading = SurveyRecord.Reading(after, length: secondsForQuietRun, wait: lab.wait(since: began))
         reading.comparison = comparison
         survey.readings.append(reading)
@@ -103,6 +108,14 @@ struct TryRemakingFiles: Phase {
 
 extension CaseContext {
     var placeOfNextSandbox: QuietRuns.Place { draft.keepsLab ? .beside : .instead(of: system.sandbox) }
+
+    /// Gives a drill the quiet runs that all cases share, and waits for them if they are still being made.
+    ///
+    /// Nothing may be compared or judged before this, or the cache could change a verdict.
+    func addPlainRuns(to record: inout CaseRecord) async throws {
+        guard record.isDrill, record.survey?.plainRuns.isEmpty == true, let quietRuns else { return }
+        record.survey?.plainRuns = try await quietRuns.plain(in: .beside, say: say)
+    }
 
     /// Takes a quick survey of the lab's files, from which the verdict sees which files the fault has touched.
     func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {

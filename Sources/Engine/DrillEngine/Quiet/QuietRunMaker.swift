@@ -58,11 +58,15 @@ struct QuietRunMaker: QuietRunSource {
         let builder = fixture.builder
         let checkpoint = fixture.checkpoint
         let purpose = "a quiet run: the lab without a fault"
-        return switch place {
-        case .queue: try await builder.restore(checkpoint, purpose: purpose)
+        switch place {
+        case .queue: return try await builder.restore(checkpoint, purpose: purpose)
+        case .ahead(let then):
+            let sandbox = try await restore(in: .queue)
+            await then()
+            return sandbox
         case .instead(let sandbox):
-            try await builder.restore(checkpoint, purpose: purpose, insteadOf: sandbox)
-        case .beside: try await builder.restoreAsGuest(checkpoint, purpose: purpose)
+            return try await builder.restore(checkpoint, purpose: purpose, insteadOf: sandbox)
+        case .beside: return try await builder.restoreAsGuest(checkpoint, purpose: purpose)
         }
     }
 }
@@ -83,8 +87,7 @@ extension DrillFixture {
 
     /// Waits until the short quiet runs that all cases share are available.
     ///
-    /// A case calls this before it starts its own sandbox. Otherwise it would need two sandboxes at the same time: its
-    /// own, and one for the quiet runs.
+    /// A case that a person recovers calls this first, so that the host is not busy with them while he is timed.
     package func awaitPlainQuietRuns(of plan: DrillPlan) async throws {
         _ = try await quietRuns(of: plan).plain(in: .queue) { plan.say("\(plan.title): \($0)") }
     }

@@ -21,6 +21,8 @@ package struct QuietRuns: Sendable {
     package enum Place {
         /// The quiet run waits in the queue for room; this is for a case that has no sandbox yet.
         case queue
+        /// The same, ahead of the cases, which are told when the quiet run has its room.
+        case ahead(then: @Sendable () async -> Void)
         /// The quiet run closes the case's sandbox, which is no longer needed, and uses the room that becomes free.
         case instead(of: Sandbox)
         /// The case's sandbox is still needed, so the quiet run's sandbox runs beside it.
@@ -30,7 +32,22 @@ package struct QuietRuns: Sendable {
     /// Shares quiet runs between the cases of one lab, so that each run is made only once.
     actor Shared {
         private var runsByPlan: [QuietRun.Plan: [QuietRun]] = [:]
-        private var isBusy = false
+        private var beingMade: Set<QuietRun.Plan> = []
+        /// For each plan that a case has taken on, whether its run still waits for room.
+        private var needsRoom: [QuietRun.Plan: Bool] = [:]
+
+        /// Returns true to the first caller, who must then call ``letCasesBegin(beside:)``.
+        func takeOn(_ plan: QuietRun.Plan) -> Bool {
+            guard needsRoom[plan] == nil else { return false }
+            needsRoom[plan] = true
+            return true
+        }
+
+        func letCasesBegin(beside plan: QuietRun.Plan) { needsRoom[plan] = false }
+
+        func waitUntilCasesMayBegin(beside plan: QuietRun.Plan) async throws {
+            while needsRoom[plan] == true { try await Task.sleep(for: .milliseconds(50)) }
+        }
 
         /// Returns the quiet runs of a plan, and calls `make` only if no earlier caller has made them.
         ///
@@ -38,10 +55,10 @@ package struct QuietRuns: Sendable {
         func runs(of plan: QuietRun.Plan, make: @Sendable () async throws -> [QuietRun]) async throws
             -> [QuietRun]
         {
-            while isBusy { try await Task.sleep(for: .milliseconds(50)) }
+            while beingMade.contains(plan) { try await Task.sleep(for: .milliseconds(50)) }
             if let runs = runsByPlan[plan] { return runs }
-            isBusy = true
-            defer { isBusy = false }
+            beingMade.insert(plan)
+            defer { beingMade.remove(plan) }
             let runs = try await make()
             runsByPlan[plan] = runs
             return runs
@@ -75,6 +92,28 @@ package struct QuietRuns: Sendable {
                 return true
             }
             return runs
+        }
+    }
+
+    /// Runs a case while the shared quiet runs are made, if they do not exist yet.
+    ///
+    /// They get their room on the host first. Otherwise cases could take all of it, and then wait for them forever.
+    func besidePlainRuns<Value>(
+        say: @escaping @Sendable (String) -> Void, _ runCase: () async throws -> Value
+    ) async throws -> Value {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            if await shared.takeOn(plainPlan) {
+                let letCasesBegin: @Sendable () async -> Void = {
+                    await shared.letCasesBegin(beside: plainPlan)
+                }
+                group.addTask {
+                    // It throws only if it is cancelled, and the next case that needs the runs then makes them.
+                    _ = try? await plain(in: .ahead(then: letCasesBegin), say: say)
+                    await letCasesBegin()
+                }
+            }
+            try await shared.waitUntilCasesMayBegin(beside: plainPlan)
+            return try await runCase()
         }
     }
 

@@ -17,36 +17,42 @@ extension DrillFixture {
         async throws -> Ending
     {
         try await showing(plan.label) {
-            // The quiet runs come first, so that their sandbox and the case's do not run at the same time.
-            try await awaitPlainQuietRuns(of: plan)
-            var plan = plan
-            var search = BreakSearch()
-            do {
-                while true {
-                    let ending = try await run.withLab(labelled: plan.label, of: self) {
-                        sandbox, draft -> Ending? in
-                        var draft = draft
-                        draft.keepsLab = holdsFailedLabs(of: run)
-                        let system = try environment.profile.system(in: sandbox)
-                        let attempt = try await Attempt(
-                            plan, on: system, draft: draft, after: search.first, phases)
-                        guard let last = try search.conclusion(after: attempt) else { return nil }
-                        return try await conclude(last.finish(), in: sandbox, of: run)
-                    }
-                    if let ending { return ending }
-                    plan.onlyBreak = search.step
-                }
-            } catch {
-                // If a further attempt has thrown, the verdict of the first one must still be saved.
-                _ = try await search.giveUp()?.finish()
-                throw error
+            try await quietRuns(of: plan).besidePlainRuns(say: { plan.say("\(plan.title): \($0)") }) {
+                try await attempt(plan, in: run, phases)
             }
+        }
+    }
+
+    private func attempt(
+        _ plan: DrillPlan, in run: CurrentRun, _ phases: @Sendable (CaseRun) async throws -> Void
+    ) async throws -> Ending {
+        var plan = plan
+        var search = BreakSearch()
+        do {
+            while true {
+                let ending = try await run.withLab(labelled: plan.label, of: self) {
+                    sandbox, draft -> Ending? in
+                    var draft = draft
+                    draft.keepsLab = holdsFailedLabs(of: run)
+                    let system = try environment.profile.system(in: sandbox)
+                    let attempt = try await Attempt(
+                        plan, on: system, draft: draft, after: search.first, phases)
+                    guard let last = try search.conclusion(after: attempt) else { return nil }
+                    return try await conclude(last.finish(), in: sandbox, of: run)
+                }
+                if let ending { return ending }
+                plan.onlyBreak = search.step
+            }
+        } catch {
+            // If a further attempt has thrown, the verdict of the first one must still be saved.
+            _ = try await search.giveUp()?.finish()
+            throw error
         }
     }
 
     /// Runs `work` once in a newly restored lab, and reports its verdict.
     ///
-    /// Unlike ``drill(_:in:_:)``, this does not wait for quiet runs first, and never makes a second attempt.
+    /// Unlike ``drill(_:in:_:)``, this begins no quiet run, and never makes a second attempt.
     package func inFreshLab(
         _ label: CaseLabel, in run: CurrentRun, _ work: (Sandbox, VerdictDraft) async throws -> Ending
     )
