@@ -204,7 +204,10 @@ let package = Package(
             ]),
         module(
             "HostDoctor", in: "Lab",
-            ["Basics", "Boundary", "ContainerProvider", "DrillLab", "DrillManifest", "Machines"]),
+            [
+                "Basics", "Boundary", "ContainerProvider", "DrillLab", "DrillManifest", "Machines",
+                "PinnedTools",
+            ]),
 
         module(
             "DrillEngine", in: "Engine",
@@ -331,7 +334,7 @@ let package = Package(
                 "Evidence", "FaultsAndProbes", "Provisioning", "PinnedTools", "Machines", "Runbooks",
                 "StrictYAML",
             ]),
-        tests("HostDoctor"),
+        tests("HostDoctor", ["Machines"]),
         tests("Apply", ["Basics", "DrillEngine", "Evidence", "Judges", "DrillLab", "Surveys"]),
         tests(
             "ProjectSetup",

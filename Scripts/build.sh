@@ -71,6 +71,7 @@ if [ "${1-}" = --chosen-profile ] && [ -f "$profile/profile.yml" ] && [ -n "$is_
     last=${2:-use the lab}
     echo "build: a first run has four stages: compile the downloader, compile the engine, build the lab, and $last" >&2
     build 'stage 1 of 4: compile the downloader' --product prefetch
+    .build/debug/prefetch "$PWD/$profile" --check
     beside .build/debug/prefetch "$PWD/$profile" >>"$log"
     build "stage 2 of 4: compile the engine, and download the lab's tools meanwhile" --product prebuild
     ! kill -0 "$other" 2>/dev/null || echo "build: waiting for the download of the lab's tools and image" >&2

@@ -14,12 +14,16 @@ extension HostLook {
         ]
     }
 
-    private var memory: HostCheck {
+    /// The size for a Mac's VM, whose own system and programs take up to 2 GiB; the sizes of Macs are multiples of 4.
+    var advisedGiB: Int { (neededMemoryMB + 2048 + 4095) / 4096 * 4 }
+
+    var memory: HostCheck {
         let free = HostCapacity.current().availableMB
         guard free >= neededMemoryMB else {
             return .missing(
                 "memory", "\(free) MiB free, \(neededMemoryMB) needed",
-                remedy: "free some memory; on a Mac, raise DRILL_VM_MEMORY (docs/reference/mac.md)")
+                remedy:
+                    "free some memory; on a Mac, set DRILL_VM_MEMORY=\(advisedGiB) (docs/reference/mac.md)")
         }
         return .good("memory", "\(free) MiB free, \(neededMemoryMB) needed for each sandbox")
     }

@@ -87,28 +87,18 @@ struct HostLook {
         return .good(device, "this user may open it")
     }
 
-    /// The accelerator that was chosen when machines first ran here, or else what `/dev/kvm` suggests.
-    ///
-    /// Trying it out would need an image.
-    var acceleration: HostCheck {
-        let file = "\(cache.root)/accelerator-\(Architecture.host.rawValue).json"
-        if let choice = saved(AcceleratorChoice.self, at: file) {
-            let seen = "\(choice.accelerator.rawValue): \(choice.reason)"
-            guard choice.accelerator == .emulation else { return .good("acceleration", seen) }
-            return .note("acceleration", seen)
+    func acceleration(needsKVM: Bool) -> HostCheck {
+        let name = "acceleration"
+        if let emulation = Emulation(by: cache) {
+            return needsKVM
+                ? .missing(name, "this lab needs KVM, but \(emulation.reason)", remedy: emulation.remedy)
+                : .note(name, "emulation, since \(emulation.reason)", remedy: emulation.remedy)
         }
-        guard FileManager.default.fileExists(atPath: "/dev/kvm") else {
-            return .note("acceleration", "emulation: there is no /dev/kvm")
-        }
-        guard access("/dev/kvm", R_OK | W_OK) == 0 else {
+        guard let choice = saved(AcceleratorChoice.self, at: Emulation.memory(in: cache)) else {
             return .note(
-                "acceleration",
-                "emulation: this user may not open /dev/kvm: sudo usermod -aG kvm \(NSUserName()), "
-                    + "then log in again")
+                name, "/dev/kvm can be opened; the first start of a lab tests whether a guest boots with it")
         }
-        return .note(
-            "acceleration",
-            "/dev/kvm can be opened; the first start of a lab tests whether a guest boots with it")
+        return .good(name, "kvm: \(choice.reason)")
     }
 
     var checkpoint: HostCheck {

@@ -36,7 +36,9 @@ package struct HostReport: Sendable {
     }
 
     /// Checks this host for one profile on one provider; it opens a namespace for a moment and changes nothing.
-    package static func check(for profile: Profile, on provider: any Provider, cache: Cache, runs: RunFolders)
+    package static func check(
+        for profile: Profile, on provider: any Provider, needsKVM: Bool, cache: Cache, runs: RunFolders
+    )
         async -> HostReport
     {
         let host = HostLook(
@@ -49,10 +51,22 @@ package struct HostReport: Sendable {
         let ofProvider = findings.map(HostCheck.init)
         var limits = profile.plan.playsNeedVMs ? [] : [controllers]
         if !profile.plan.playsNeedVMs, let confined = HostCheck.appArmor() { limits.append(confined) }
+        let tools = await host.tools(of: profile)
         return HostReport(
             checks: programs(for: profile, on: provider)
                 + [await host.namespaces(withTap: usesVMs)] + ofProvider + limits
-                + (usesVMs ? [host.tunnels, host.acceleration] : []) + host.resources + [host.checkpoint])
+                + (usesVMs ? [host.tunnels, host.acceleration(needsKVM: needsKVM)] : []) + host.resources
+                + tools + [host.checkpoint])
+    }
+
+    /// What a profile lacks here, and no set-up can install.
+    package static func lacks(
+        for profile: Profile, on provider: any Provider, needsKVM: Bool, cache: Cache, runs: RunFolders
+    ) async -> [HostCheck] {
+        let host = HostLook(cache: cache, runs: runs, machinesMB: provider.memoryMB(of: profile.plan))
+        // A lab that needs KVM is also large. Any other waits until there is enough memory.
+        let ofLargeLab = needsKVM ? [host.acceleration(needsKVM: true), host.memory] : []
+        return await (host.tools(of: profile) + ofLargeLab).filter { $0.state == .missing }
     }
 
     /// Checks what every lab on containers needs, for a command outside a project.

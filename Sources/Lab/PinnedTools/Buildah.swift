@@ -15,6 +15,10 @@ package enum Buildah {
 
     /// Downloads it unless it is cached, and returns the folder that must be `/opt/buildah`.
     package static func fetch(into cache: Cache, progress: BringUp) async throws -> String {
+        try await store(in: cache).fetch(progress: progress).machines + "/opt/buildah"
+    }
+
+    package static func store(in cache: Cache) throws -> ToolStore {
         var key = CacheKey()
         try identify(in: &key)
         // An installation is read-only, and another type of processor adds its pins to the lock.
@@ -26,7 +30,6 @@ package enum Buildah {
                 to: "\(folder)/\(ToolLock.fileName)")
         }
         let tools = try YAMLNode(contentsOf: "\(pins)/tools.yml").list().map(ProfileManifest.Tool.init)
-        let store = ToolStore(cache: cache, tools: tools, lockFolder: folder, isLockCommitted: false)
-        return try await store.fetch(progress: progress).machines + "/opt/buildah"
+        return ToolStore(cache: cache, tools: tools, lockFolder: folder, isLockCommitted: false)
     }
 }

@@ -24,29 +24,40 @@ enum CondaForge {
         -> [String: Package]
     {
         let prefix = "\(folder)/prefix"
-        if (try? await Executable.name("micromamba").resolveExecutablePath(in: .inherit)) != nil {
-            try await run(
-                "micromamba",
-                [
-                    "create", "--yes", "--quiet", "--no-deps", "--root-prefix", "\(folder)/root", "--prefix",
-                    prefix, "--relocate-prefix", place ?? prefix,
-                ]
-                    + ["--override-channels", "--channel", "conda-forge"] + specs)
-        } else {
-            let library = "\(folder)/library"
-            try await run(
-                "python3",
-                ["-m", "pip", "install", "--quiet", "--only-binary=:all:", "--target", library, rattler])
-            try Data(Python.Components.install.utf8).write(to: URL(filePath: "\(library)/install.py"))
-            try await run(
-                "python3", ["\(library)/install.py", prefix, place ?? prefix, "\(folder)/root"] + specs)
-        }
+        try await create(prefix, with: specs, in: folder, runningIn: place ?? prefix, options: [])
         let records = try FileManager.default.contentsOfDirectory(atPath: "\(prefix)/conda-meta")
         return try records.filter { $0.hasSuffix(".json") }.reduce(into: [:]) { packages, record in
             let data = try Data(contentsOf: URL(filePath: "\(prefix)/conda-meta/\(record)"))
             let package = try JSONDecoder().decode(Package.self, from: data)
             packages[package.name] = package
         }
+    }
+
+    /// Throws an error that names those of the packages that do not exist for this host's processor.
+    static func find(_ specs: [String], in folder: String) async throws {
+        try await create(
+            "\(folder)/prefix", with: specs, in: folder, runningIn: folder, options: ["--dry-run"])
+    }
+
+    private static func create(
+        _ prefix: String, with specs: [String], in folder: String, runningIn place: String, options: [String]
+    ) async throws {
+        if (try? await Executable.name("micromamba").resolveExecutablePath(in: .inherit)) != nil {
+            // With `--quiet`, it would not name a missing package either.
+            return try await run(
+                "micromamba",
+                [
+                    "create", "--yes", "--no-deps", "--root-prefix", "\(folder)/root", "--prefix", prefix,
+                    "--relocate-prefix", place, "--override-channels", "--channel", "conda-forge",
+                ] + options + specs)
+        }
+        let library = "\(folder)/library"
+        try await run(
+            "python3",
+            ["-m", "pip", "install", "--quiet", "--only-binary=:all:", "--target", library, rattler])
+        try Data(Python.Components.install.utf8).write(to: URL(filePath: "\(library)/install.py"))
+        try await run(
+            "python3", ["\(library)/install.py", prefix, place, "\(folder)/root"] + options + specs)
     }
 
     private static func run(_ program: String, _ arguments: [String]) async throws {

@@ -9,8 +9,12 @@ package enum Installer {
             .name("env"), arguments: Arguments(command), output: .string(limit: 4 << 20),
             error: .combinedWithOutput)
         guard result.terminationStatus.isSuccess else {
+            // An installer prints its progress first.
+            let lines = result.standardOutput.split(whereSeparator: \.isNewline)
+            let error = lines[(lines.firstIndex { $0.lowercased().hasPrefix("error") } ?? 0)...]
             throw DrillError(
-                "the tools could not be downloaded", lastSeen: String(result.standardOutput.suffix(800)),
+                "the tools could not be downloaded",
+                lastSeen: String(error.joined(separator: "\n").suffix(800)),
                 next: next)
         }
     }

@@ -32,16 +32,23 @@ struct MakersRelease {
         return digest
     }
 
+    /// Throws unless its makers offer the program and its checksum.
+    func find() async throws {
+        // Not each server answers HEAD.
+        _ = try await fetch(download.url, as: name, options: ["--range", "0-0"])
+        _ = try await published()
+    }
+
     private func md5(of file: String) async throws -> String {
         String(try await HostCommand.run(["md5sum", file], deadline: .seconds(300)).text.prefix(32))
     }
 
-    private func fetch(_ url: String, as name: String) async throws -> String {
+    private func fetch(_ url: String, as name: String, options: [String] = []) async throws -> String {
         try await Installer.run(
             [
                 "curl", "--fail", "--silent", "--show-error", "--location", "--proto-redir", "=https",
-                "--retry", "3", "--output", "\(scratch)/\(name)", url,
-            ],
+                "--retry", "3", "--output", "\(scratch)/\(name)",
+            ] + options + [url],
             next: "check that \(url) exists, and that this host reaches it")
         return "\(scratch)/\(name)"
     }

@@ -42,6 +42,33 @@ struct ToolDownload {
         throw failures.count == 1 ? first : DrillError("\(failures.count) downloads have failed:\(list)")
     }
 
+    /// Asks for each part of the tools that has no pin, and returns an error for those that cannot be had.
+    ///
+    /// A pin shows that its part was once downloaded for this processor.
+    func lookUp(_ tools: [Tool]) async throws -> [DrillError] {
+        var failures: [DrillError] = []
+        let packages = tools.filter { $0.downloads(on: architecture).isEmpty }
+            .flatMap { $0.keys(on: architecture) }.filter { pins[$0] == nil }
+        if !packages.isEmpty {
+            do { try await CondaForge.find(packages.map(spec), in: staging) } catch let failure as DrillError
+            {
+                failures.append(failure)
+            }
+        }
+        for tool in tools {
+            for download in tool.downloads(on: architecture) where pins[tool.key(of: download)] == nil {
+                do {
+                    try await MakersRelease(download: download, scratch: newScratchFolder()).find()
+                } catch let failure as DrillError { failures.append(failure) }
+            }
+        }
+        return failures
+    }
+
+    private func spec(of key: String) -> String {
+        key.replacing("=", with: " ==") + (pins[key].map { " \($0.build)" } ?? "")
+    }
+
     private func fetch(packages tools: [Tool]) async throws -> Pins {
         let packages = try await install(tools.map(\.key), in: staging)
         for tool in tools { try layOut(tool, packages[tool.key]?.files ?? []) }
@@ -73,9 +100,7 @@ struct ToolDownload {
     private func install(_ keys: [String], in folder: String, runningIn place: String? = nil) async throws
         -> [String: CondaForge.Package]
     {
-        let specs = keys.map { key in
-            key.replacing("=", with: " ==") + (pins[key].map { " \($0.build)" } ?? "")
-        }
+        let specs = keys.map(spec)
         let packages = try await progress.step("download \(specs.count.counting("package")) from conda-forge")
         {
             try await CondaForge.install(specs, in: folder, runningIn: place)

@@ -1,3 +1,4 @@
+package import Basics
 import Boundary
 package import DrillManifest
 package import Machines
@@ -41,6 +42,17 @@ package struct ToolStore {
         }
         let folder = try await fetch(tools, progress: progress)
         return ("\(folder)/machines", "\(folder)/operator")
+    }
+
+    /// Finds out which tools of the lab cannot be had for this processor, without downloading them.
+    package func lookUp() async throws -> [DrillError] {
+        let staging = try ToolStaging(in: cache)
+        defer { staging.remove() }
+        return try await ToolDownload(
+            staging: staging.folder, architecture: architecture,
+            pins: ToolLock(in: lockFolder).pins[platform] ?? [:],
+            progress: BringUp(timings: cache.timings) { _ in }
+        ).lookUp(all.filter { !$0.isForPlans })
     }
 
     /// The folder with the tools that only the gate `Plan` gets; nil if there are none.

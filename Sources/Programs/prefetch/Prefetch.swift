@@ -6,6 +6,8 @@ import PinnedTools
 
 /// `prefetch FOLDER` puts the tools and the Debian tree of the manifest in that folder into the cache.
 ///
+/// With `--check` after the folder, it only fails if a tool does not exist for this host's processor.
+///
 /// It needs few modules, so Scripts/build.sh builds it first, and runs it while the others are compiled.
 @main
 struct Prefetch {
@@ -16,6 +18,11 @@ struct Prefetch {
             }
             let manifest = try ProfileManifest(folder: folder, name: "\(folder)/\(ProfileManifest.fileName)")
             let cache = try Cache.standard()
+            if CommandLine.arguments.last == "--check" {
+                let failures = try await ToolStore(cache: cache, manifest: manifest).lookUp()
+                for failure in failures { warn("error: \(failure)") }
+                exit(failures.isEmpty ? 0 : 1)
+            }
             let progress = BringUp(timings: cache.timings, say: report)
             async let debian: Void = ContainerImage.fetchDebian(
                 of: DebianImage(of: manifest, programs: nil), into: cache, progress: progress)

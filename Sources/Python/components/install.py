@@ -1,4 +1,4 @@
-"""install.py PREFIX PLACE CACHE SPEC...: installs these packages of conda-forge, and none that they depend on.
+"""install.py PREFIX PLACE CACHE [--dry-run] SPEC...: installs these packages of conda-forge, and no others.
 
 PLACE is the folder in which their programs will look for their files.
 """
@@ -16,7 +16,7 @@ async def install(prefix: Path, place: str, cache: Path, specs: list[str]) -> No
     platforms = [rattler.Platform.current(), "noarch"]
     records = []
     missing = []
-    for spec in specs:
+    for spec in (one for one in specs if one != "--dry-run"):
         channels = await gateway.query(["conda-forge"], platforms, [spec], recursive=False)
         found = [record for channel in channels for record in channel]
         if found:
@@ -25,6 +25,8 @@ async def install(prefix: Path, place: str, cache: Path, specs: list[str]) -> No
             missing.append(spec)
     if missing:
         sys.exit(f"conda-forge lacks these for {platforms[0]}: {', '.join(missing)}")
+    if "--dry-run" in specs:
+        return
     await rattler.install(
         records, prefix, cache_dir=cache / "packages", alternative_target_prefix=place, show_progress=False
     )

@@ -104,6 +104,19 @@ struct MakersReleaseTests {
         #expect(error?.description.matches(of: /(\w+) exists/).map(\.1) == ["one", "two", "three"])
     }
 
+    @Test func `a missing tool is named before anything is downloaded, and a pinned one is not asked for`()
+        async throws
+    {
+        let makers = try Makers()
+        let dns = "{conda: dns=1.2, arm64: {\(Self.plain)}}"
+        let store = try makers.store(dns, "{conda: gone=1.2, arm64: {\(Self.plain)}}")
+        #expect(try await store.lookUp().map { $0.description.contains("/1.2/gone exists") } == [true])
+        #expect(makers.lock == nil)
+        _ = try await makers.fetch(Self.plain)
+        try Makers.shell("rm -r www/1.2", in: makers.fixture.folder.path)
+        #expect(try await makers.store(dns).lookUp().isEmpty)
+    }
+
     @Test func aMissingToolForPlansStopsOnlyThem() async throws {
         let makers = try Makers()
         let store = try makers.store(

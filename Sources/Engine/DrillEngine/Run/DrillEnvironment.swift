@@ -82,6 +82,7 @@ package struct DrillEnvironment: Sendable {
         let progress = progress(loggingTo: log)
         do {
             let builder = try await builder(reportingTo: progress)
+            try await requireFastKVMForLonghorn(tryingImageOf: builder)
             var checkpoint = try await builder.checkpoint()
             if savesDeployment { checkpoint = try await builder.deployed(on: checkpoint) }
             var fixture = DrillFixture(environment: self, builder: builder, checkpoint: checkpoint)

@@ -37,7 +37,8 @@ struct Doctor: AsyncParsableCommand {
         let found = try await Interrupt.guarding("the namespace that was tried") {
             guard let environment else { return await HostReport.checkForAnyLab(cache: cache, runs: runs) }
             return await HostReport.check(
-                for: environment.profile, on: environment.provider, cache: environment.cache,
+                for: environment.profile, on: environment.provider, needsKVM: environment.needsKVM,
+                cache: environment.cache,
                 runs: environment.runs)
         }
         print(json ? try Self.json(found) : Self.text(found))
