@@ -233,7 +233,8 @@ struct ProjectDraft {
         }
         let found = DownloadedHosts(
             by: lab.tasks,
-            images: lab.images.filter { !images.builds($0) } + images.registries.map { "\($0)/any" },
+            images: lab.images.filter { !images.builds($0) }
+                + (images.registries + images.packageHosts).map { "\($0)/any" },
             installsK3s: lab.installs.k3s && !isAirGapped)
         let others = found.others.filter { !hosts.flatMap(\.aliases).contains($0) }
         var lines = ["# Plays reach nothing outside the sandbox, unless you list it here."]

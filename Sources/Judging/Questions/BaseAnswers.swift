@@ -113,11 +113,15 @@ package struct BaseAnswers: Codable, Sendable {
     /// For each site and each way to log in, the first page that asks for a login which `passed` does not have.
     package func logins(notAmong passed: BaseAnswers?) -> [String] {
         let logins = (passed?.steady ?? []).filter { $0.kind == .login }
-        var known = Set(logins.map { [$0.site, $0.login?[...]] })
+        // A cluster serves the same app by HTTP and by HTTPS.
+        func door(of answer: Answer) -> [Substring?] {
+            [answer.site?.drop { $0 != ":" }, answer.login?[...]]
+        }
+        var known = Set(logins.map(door))
         let doors = steady.filter { $0.kind == .page && $0.login != nil }.sorted {
             $0.name.count < $1.name.count
         }
-        return doors.filter { known.insert([$0.site, $0.login?[...]]).inserted }
+        return doors.filter { known.insert(door(of: $0)).inserted }
             .map { String($0.name.trimmingPrefix("page ")) }.sorted()
     }
 

@@ -34,6 +34,20 @@ struct UnappliedPartsTests {
         #expect(try await verdict().change?.appliesNothing == true)
     }
 
+    @Test(arguments: [(true, Verdict.Result.passed), (false, .unproven)])
+    func `a test that is edited with the source does not keep a release from passing`(
+        isBesideImage: Bool, result: Verdict.Result
+    ) async throws {
+        var test = Verdict.ChangeReport.UnappliedFile("tests/test_app.py", because: "nothing deploys it")
+        test.isBesideImage = isBesideImage
+        let found = try await verdict {
+            $0.change?.fileCount = 2
+            $0.change?.notApplied = [test]
+        }
+        #expect(found.result == result)
+        #expect(found.change?.notApplied == [test])
+    }
+
     @Test func `the verdict keeps the digests of the plans`() async throws {
         let found = try await verdict {
             $0.draft.change = Verdict.ChangeReport()

@@ -105,6 +105,7 @@ struct BuildPlanTests {
         ("Killed\nError: exit status 137", true),
     ])
     func `the source is blamed only for what any builder refuses`(said: String, mayBeRight: Bool) {
-        #expect(failure("FROM a\nRUN a\n", output: "STEP 2/2: RUN a\n\(said)\n").lacksDownload == mayBeRight)
+        #expect(
+            failure("FROM a\nRUN a\n", output: "STEP 2/2: RUN a\n\(said)\n").sourceMayBeRight == mayBeRight)
     }
 }

@@ -12,12 +12,26 @@ extension ProfileChange {
     /// When in doubt, a file needs the lab.
     var idleFiles: [Verdict.ChangeReport.UnappliedFile]? {
         guard !files.isEmpty, images.new.isEmpty, before.images.count == after.images.count,
-            files.allSatisfy(after.isOfApp), ![before, after].contains(where: { $0.mayUse(files) })
+            areOnlyOfApps(files)
         else { return nil }
         let inputs = ProvisioningInputs(of: after)
         return files.map {
             images.explaining(.init($0, because: inputs.includes($0) ? "nothing deploys it" : nil))
         }
+    }
+
+    /// Marks a file that would need no lab if it were the whole change.
+    func markingIfIdle(_ file: Verdict.ChangeReport.UnappliedFile) -> Verdict.ChangeReport.UnappliedFile {
+        var marked = file
+        let isInImage = images.new.contains { $0.files?.contains(file.path) == true }
+        if file.reason != nil, file.miss == nil, !isInImage, areOnlyOfApps([file.path]) {
+            marked.isBesideImage = true
+        }
+        return marked
+    }
+
+    private func areOnlyOfApps(_ paths: [String]) -> Bool {
+        paths.allSatisfy(after.isOfApp) && ![before, after].contains { $0.mayUse(paths) }
     }
 }
 

@@ -71,7 +71,7 @@ package struct ProfileChange: Sendable {
             as BuildFailure
         {
             var explanation: Explanation = "in the base, \(failure)"
-            if !failure.lacksDownload {
+            if !failure.sourceMayBeRight {
                 explanation.next = "Name the revision that production runs with --base."
             }
             buildFailure = .unproven(.check, explanation)
@@ -81,7 +81,7 @@ package struct ProfileChange: Sendable {
             after = try await after.withImages(from: cache, progress: progress, given: given)
         } catch let failure as BuildFailure {
             buildFailure =
-                failure.lacksDownload
+                failure.sourceMayBeRight
                 ? .unproven(.check, failure.explanation) : .failed(.check, failure.explanation)
             return
         }
@@ -248,9 +248,9 @@ package struct ProfileChange: Sendable {
         )
         .among(files)
         let left = try await images.correcting(unapplied, by: replacedImages(in: sandbox))
-        guard let archived else { return left }
+        guard let archived else { return left.map(markingIfIdle) }
         let newTags = try await imagesInUse(in: sandbox).subtracting(usedBefore).map(ImageName.init)
-        return archived.correcting(left, brought: newTags + images.new.map(\.name))
+        return archived.correcting(left, brought: newTags + images.new.map(\.name)).map(markingIfIdle)
     }
 
     private func imagesInUse(in sandbox: Sandbox) async throws -> Set<String> {

@@ -85,6 +85,10 @@ extension Verdict {
             /// Why the file had no effect; nil if it is only for people or drills, so production does not get it either.
             package let reason: String?
             package let miss: Miss?
+            /// True for a file of an app that its build does not use, such as a test.
+            ///
+            /// Production gets that app as an image, so the file does not keep the change from passing.
+            package var isBesideImage: Bool?
 
             package init(_ path: String, because reason: String?, miss: Miss? = nil) {
                 self.path = path

@@ -28,7 +28,7 @@ struct UnappliedCheck: Check {
             Unapplied(kind: .plays, files: missedPlays), Unapplied(kind: .image, files: unbuilt),
             Unapplied(kind: .everything, files: change.appliesNothing ? change.notApplied : []),
             Unapplied(kind: .ignored, files: ignored),
-            Unapplied(kind: .some, files: mentioned.filter { isPlain && $0.reason != nil }),
+            Unapplied(kind: .some, files: mentioned.filter { isPlain && $0.mayReachProduction }),
         ]
         return all.filter { !$0.files.isEmpty }
     }
@@ -41,7 +41,7 @@ struct UnappliedCheck: Check {
     }
 
     func report(in verdict: inout Verdict) {
-        for files in mentioned.filter({ $0.reason == nil }).byReason {
+        for files in mentioned.filter({ !$0.mayReachProduction }).byReason {
             verdict.note("This did not take effect in the lab: \(files.words).")
         }
         if !harmlesslyIgnored.isEmpty {
@@ -54,6 +54,10 @@ struct UnappliedCheck: Check {
 }
 
 private typealias UnappliedFile = Verdict.ChangeReport.UnappliedFile
+
+extension UnappliedFile {
+    fileprivate var mayReachProduction: Bool { reason != nil && isBesideImage != true }
+}
 
 private struct Unapplied: CaseFinding {
     enum Kind {

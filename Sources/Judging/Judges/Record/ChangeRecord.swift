@@ -10,7 +10,7 @@ package struct ChangeRecord: Codable, Sendable {
     /// The verdict uses this to name the drills that can test the change on production's data.
     package var realBackupDrills: [String: Targets]?
     /// The number of files that differ from the base.
-    let fileCount: Int
+    var fileCount: Int
     /// For each drill, by its name, the title of the runbook section that it follows.
     package var sections: [String: String]?
     /// The changed files that could not take effect in the lab.

@@ -4,7 +4,7 @@ import Foundation
 /// Why an image could not be built, with the line of its Dockerfile.
 package struct BuildFailure: Error, Explained, CustomStringConvertible {
     /// Whether production's build may succeed, since it has something that this one lacks.
-    package let lacksDownload: Bool
+    package let sourceMayBeRight: Bool
     package let explanation: Explanation
 
     private static let quotedLines = 3
@@ -17,7 +17,7 @@ package struct BuildFailure: Error, Explained, CustomStringConvertible {
         let what = output.step.map { "`\($0.summary)` fails" } ?? "it cannot be built"
         let said = output.lines.suffix(Self.quotedLines + 1)
         let remedy = missed.isEmpty ? Self.remedy(for: output) : "Let the build reach that host"
-        lacksDownload = remedy != nil
+        sourceMayBeRight = remedy != nil
         // A long reason loses its last facts, and Buildah's error about a host must not push out the advice on that host.
         explanation = Explanation(
             ["the image \(name) does not build", "\(place): \(what)"]
