@@ -16,7 +16,7 @@ package struct GateSetup {
             // The URL is written into a workflow without escaping, so allow only harmless characters.
             guard url.wholeMatch(of: /https?:\/\/[\w.~:\/?@&=+%,-]+/) != nil else {
                 throw DrillError(
-                    "`\(url)` is not a URL", next: "name the package of `make dist` by its http or https URL")
+                    "`\(url)` is not a URL", next: "name the Debian package by its http or https URL")
             }
             guard sha256.wholeMatch(of: /[0-9a-f]{64}/) != nil else {
                 throw DrillError(
