@@ -151,14 +151,14 @@ install: programs ## install drillctl below PREFIX (/usr/local); it then needs n
 dist: programs ## make a tarball and a Debian package in dist/
 	@Scripts/dist.sh $(programs)
 
-tutorial: dist ## unpack that package into an empty folder, and follow docs/guides/04-tutorial.md with it
+tutorial: dist ## unpack that package into an empty folder, and follow Examples/TUTORIAL.md with it
 	@root=$$(mktemp -d) && trap 'rm -rf "$$root"' EXIT && \
 	  dpkg-deb --extract $(package) "$$root" && Scripts/dev/test-tutorial.py "$$root/usr"
 
 debian13: dist ## install that package in a new Debian 13 root, and follow the tutorial with Debian 13 machines
 	@Scripts/dev/test-debian13.sh $(package) $(tarball)
 
-clean: ## remove what was built; evidence and the lab's cache stay (docs/guides/01-install.md)
+clean: ## remove what was built; evidence and the lab's cache stay (docs/reference/install.md)
 	@swift package clean
 
 endif # not Darwin

@@ -206,7 +206,7 @@ rules:
     why: what a reconciler applies
 
   # What no drill could show anything about.
-  - paths: [README.md, CHANGELOG.md, CONTRIBUTING.md, LICENSE, .gitignore, .swift-format, pyproject.toml, "docs/**/*.md", "docs/**/*.png", "docs/**/*.svg", "docs/ci/*.yml", "docs/*.schema.json"]
+  - paths: [README.md, CHANGELOG.md, CONTRIBUTING.md, LICENSE, .gitignore, .swift-format, pyproject.toml, "docs/**/*.md", "Internals/*.md", Fixtures/README.md, "docs/**/*.png", "docs/**/*.svg", "docs/ci/*.yml", "docs/*.schema.json"]
     harmless: true
     why: words and pictures for people, and the settings of linters
   - paths: ["Examples/**"]

@@ -27,7 +27,7 @@ notice=/usr/share/doc/libcmark-gfm-dev/copyright
 [ ! -f "$notice" ] || put share/recovery-drills/cmark-gfm.copyright <"$notice"
 for program in drillctl drill-gate; do ln -sfn "../lib/recovery-drills/$program" "$root/bin/$program"; done
 
-git ls-files -z --cached --others --exclude-standard Ansible Fixtures Examples docs README.md CHANGELOG.md RECOVERY_MAP.md \
+git ls-files -z --cached --others --exclude-standard Ansible Fixtures Examples docs Internals README.md CHANGELOG.md RECOVERY_MAP.md \
     Sources/Python/gitops Scripts/setup.sh Scripts/setup-containers.sh Scripts/git |
     tar --create --null --files-from=- | tar --extract --no-same-owner --no-same-permissions --directory "$share"
 

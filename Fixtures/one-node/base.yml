@@ -1,6 +1,6 @@
 # The base `one-node`: the keys that it adds to a manifest. It has the image of profile `cluster`, and runs that profile's plays
 # for Kubernetes. A sandbox sees this folder as /base/one-node, and Sources/Python/gitops as /base/gitops.
-# docs/guides/03-charts.md is the guide.
+# docs/guides/02-charts.md is the guide.
 production: {networks: []}
 
 machines:

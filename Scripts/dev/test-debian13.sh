@@ -1,6 +1,6 @@
 #!/bin/bash
 # test-debian13.sh PACKAGE TARBALL: makes a Debian 13 root, starts the tarball's program there, installs the package, and
-# follows docs/guides/04-tutorial.md with Debian 13 machines. It needs root, and shares the host's kernel and network.
+# follows Examples/TUTORIAL.md with Debian 13 machines. It needs root, and shares the host's kernel and network.
 set -euo pipefail
 
 say() { printf 'debian13: %s\n' "$*"; }
@@ -57,7 +57,7 @@ install -D --mode=644 "$2" "$root/test/drills.tar.gz"
 # Downloads pass the same proxy as the host's, so authorities that its administrator has added are trusted there too.
 cp --recursive --dereference --parents /usr/local/share/ca-certificates "$root"
 cd "$(dirname "$0")/../.."
-cp --parents Scripts/dev/test-debian13.sh Scripts/dev/test-tutorial.py docs/guides/04-tutorial.md "$root/test"
+cp --parents Scripts/dev/test-debian13.sh Scripts/dev/test-tutorial.py Examples/TUTORIAL.md "$root/test"
 mapfile -t proxies < <(env | grep -E '^(https?|no)_proxy=')
 env --ignore-environment HOME=/root PATH=/usr/sbin:/usr/bin LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "${proxies[@]}" \
     unshare --mount --pid --fork --kill-child Scripts/dev/test-debian13.sh --enter "$root"

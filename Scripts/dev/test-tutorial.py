@@ -14,7 +14,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-TUTORIAL = Path(__file__).resolve().parents[2] / "docs/guides/04-tutorial.md"
+TUTORIAL = Path(__file__).resolve().parents[2] / "Examples/TUTORIAL.md"
 BLOCK = re.compile(r"^```(sh|diff|text)(?: (\S+))?\n(.*?)^```", re.DOTALL | re.MULTILINE)
 
 

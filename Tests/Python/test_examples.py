@@ -10,9 +10,7 @@ TESTS = Path(__file__).parents[1]
 
 
 def test_each_example_is_part_of_the_tested_manifest():
-    page = (TESTS.parent / "docs/guides/08-more-drills.md").read_text()
-    part = page.partition("## Failovers and rotations")[2].partition("## Restoring last night's real backup")[0]
-    examples = re.findall(r"(?s)```yaml\n(.*?)```", part)
+    examples = re.findall(r"(?s)```yaml\n(.*?)```", (TESTS.parent / "Examples/FAILOVERS.md").read_text())
     manifest = (TESTS / "Labs/verdicts/replicas/drills/sandbox/profile.yml").read_text()
     assert examples and not [one for one in examples if one not in manifest]
 
@@ -20,7 +18,7 @@ def test_each_example_is_part_of_the_tested_manifest():
 @pytest.mark.parametrize("name", ["release-deletes-orders", "erp-upgrade-overwrites"])
 def test_the_guide_shows_real_verdicts_of_changes(name):
     printed = (TESTS / f"Swift/Judges/Golden/{name}.txt").read_text().strip().splitlines()
-    assert "\n".join(printed[:2]) in (TESTS.parent / "docs/guides/06-changes.md").read_text()
+    assert "\n".join(printed[:2]) in (TESTS.parent / "docs/guides/02-charts.md").read_text()
 
 
 def test_the_readme_shows_the_real_drill():

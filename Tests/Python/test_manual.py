@@ -5,8 +5,9 @@ import subprocess
 from collections import Counter
 from pathlib import Path
 
+import pytest
+
 TOP = Path(__file__).parents[2]
-DOCS = TOP / "docs"
 
 
 def tracked(*patterns):
@@ -35,13 +36,18 @@ def leads_somewhere(link, page):
     return target.exists() and (not anchor or anchor in anchors(target))
 
 
-def test_the_index_lists_each_page():
-    listed = {DOCS / link.partition("#")[0] for link in links(DOCS / "README.md")}
-    assert set(DOCS.rglob("*.md")) - listed == {DOCS / "README.md"}
+@pytest.mark.parametrize("folder", [TOP / "docs", TOP / "Internals"])
+def test_the_index_lists_each_page(folder):
+    listed = {folder / link.partition("#")[0] for link in links(folder / "README.md")}
+    assert set(folder.rglob("*.md")) - listed == {folder / "README.md"}
 
 
 def test_no_link_is_broken():
-    pages = {*DOCS.rglob("*.md"), *TOP.glob("*.md"), *tracked("*/README.md", "*/COUPLINGS.md")}
+    pages = {
+        *TOP.glob("*.md"),
+        *TOP.glob("Examples/*.md"),
+        *tracked("docs/*.md", "Internals", "*/README.md", "*/COUPLINGS.md"),
+    }
     broken = [
         f"{page.relative_to(TOP)}: {link}"
         for page in sorted(pages)
@@ -57,7 +63,9 @@ def test_each_page_that_the_product_names_exists():
     missing = [
         f"{file.relative_to(TOP)}: {name}"
         for file in files
-        for name in re.findall(r"(?<![\"/`])\bdocs/[a-z0-9/-]+\.md(?:#[\w-]+)?", file.read_text(errors="replace"))
+        for name in re.findall(
+            r"(?<![\"/`])\b(?:docs|Internals)/[a-z0-9/-]+\.md(?:#[\w-]+)?", file.read_text(errors="replace")
+        )
         if not leads_somewhere(name, TOP / "README.md")
     ]
     assert not missing, "\n".join(missing)

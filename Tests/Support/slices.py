@@ -83,7 +83,7 @@ def recent_changes(repository):
     """The files that recent commits have changed, and the commit that began this turn. The manual does not count."""
 
     def log(*options):
-        command = ["git", "log", *options, "--", ":!docs", ":!README.md", ":!CONTRIBUTING.md"]
+        command = ["git", "log", *options, "--", ":!docs", ":!Internals", ":!README.md", ":!CONTRIBUTING.md"]
         return subprocess.check_output(command, cwd=repository, text=True).splitlines()
 
     files, commits = log(f"-{RECENT_COMMITS}", "--format=", "--name-only", "--no-renames"), log("--format=%H")

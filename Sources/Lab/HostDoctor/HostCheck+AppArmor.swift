@@ -19,7 +19,7 @@ extension HostCheck {
         return .note(
             "AppArmor",
             "these profiles also confine programs on container machines: \(names.joined(separator: ", "))",
-            remedy: "if a lab needs one of these programs, unload its profile (docs/guides/01-install.md)")
+            remedy: "if a lab needs one of these programs, unload its profile (docs/reference/machines.md)")
     }
 
     private static func confiningProfiles(in folder: String) throws -> [String] {

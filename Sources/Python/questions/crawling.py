@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from asking import TOO_LATE, in_parallel
 from web import NUMBER, Page
 
-# docs/reference/changes.md states these.
+# Internals/changes.md states these.
 MOST_PAGES, MOST_NEW_PAGES, MOST_EXPLORED = 40, 10, 120
 BATCH = 12
 

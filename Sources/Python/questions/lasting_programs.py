@@ -13,7 +13,7 @@ from daemons import Service
 from place import KUBERNETES, POD_UID
 from processes import Process
 
-# docs/reference/changes.md states these. A program that has begun in a healthy lab may have been started again.
+# Internals/changes.md states these. A program that has begun in a healthy lab may have been started again.
 LASTING_SECONDS, SECONDS_AFTER_RESTART = 5, 25
 # The kernel's flag of a process that is only a copy of its parent, such as a worker of a web server.
 FORKED_WITHOUT_EXEC = 0x40

@@ -15,7 +15,7 @@ from logins import Guest, Refused, Session
 from rows import MARK
 from web import Page
 
-# docs/reference/changes.md states these. They hold for each visitor of each site.
+# Internals/changes.md states these. They hold for each visitor of each site.
 MOST_WITH_TEXT, MOST_WITHOUT = 20, 10
 
 

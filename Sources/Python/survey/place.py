@@ -100,7 +100,7 @@ class Place:
         # A folder may grow, and must still have the same items.
         self.growth = 1 if self.is_first else 3
         self.most_files = 10_000 * self.growth
-        # These bound the time, the memory and the size of the answer. docs/reference/survey.md states them.
+        # These bound the time, the memory and the size of the answer. Internals/survey.md states them.
         self.room = {"rows": 1_500_000, "cells": 300_000, "files": self.most_files, "bytes": 1 << 30}
         self.room |= {"lines": 100_000 * self.growth, "live lines": 300_000 * self.growth}
         # A change may rename, move and widen things, so more is read to know them again (docs/reference/changes.md).

@@ -14,7 +14,7 @@ from rows import checksums, digest
 # What git sets for a new repository describes the disk.
 OF_THE_DISK = ("core.filemode", "core.ignorecase", "core.precomposeunicode", "core.logallrefupdates")
 LFS_POINTER = re.compile(rb"oid sha256:([0-9a-f]{64})$")
-# In larger packs, git only checks that each file's object is there. docs/reference/survey.md states the limit.
+# In larger packs, git only checks that each file's object is there. Internals/survey.md states the limit.
 MOST_BYTES = 256 << 20
 # The digest of a part that is either there or not.
 THERE = ""

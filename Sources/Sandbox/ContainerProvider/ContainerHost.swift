@@ -27,7 +27,7 @@ enum ContainerHost {
         guard cgroup.isMet, overlay.isMet else { return requirements }
         let machine = await finding(
             "a machine",
-            remedy: "run `drillctl cache verify --deep`, or use a host that docs/guides/01-install.md lists"
+            remedy: "run `drillctl cache verify --deep`, or use a host that docs/reference/machines.md lists"
         ) { try await tryMachine(from: .standard()) }
         return requirements + [machine]
     }

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-GUIDE = Path(__file__).parents[3] / "docs/guides/09-gameday.md"
+GUIDE = Path(__file__).parents[3] / "docs/guides/08-gameday.md"
 PASSED = "recovery_gameday_last_success_timestamp_seconds"
 
 

@@ -25,8 +25,8 @@ struct AdviceTests {
             guard !file.hasPrefix("Judging/Gate/"),
                 strstr(String(text), "make ") ?? strstr(String(text), "Scripts/") != nil
             else { return false }
-            // A script that the program starts by itself is no advice, and only the clone makes a package.
-            return targets.contains { $0 != "make dist" && text.contains($0) }
+            // A script that the program starts by itself is no advice.
+            return targets.contains { text.contains($0) }
                 || text.replacing("(Installation.folder)/Scripts/", with: "").contains("Scripts/")
         }
         #expect(naming.map { "\($0): \($1)" } == [])

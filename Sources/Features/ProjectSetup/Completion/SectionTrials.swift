@@ -33,7 +33,7 @@ struct SectionTrials {
     /// By section title: the services that the section restores, and their data; sections that rebuild are left out.
     private var restored: [String: (targets: Targets, services: Set<String>)] = [:]
 
-    private static let byHand = "the fault must be written by hand (docs/guides/08-more-drills.md)"
+    private static let byHand = "the fault must be written by hand (docs/guides/04-runbook.md)"
     private static let again = "and run `drillctl init` again"
 
     init(of profile: Profile, _ contents: LabContents, playsTime: Duration) {

@@ -6,7 +6,7 @@ package import Machines
 import PinnedTools
 package import StrictYAML
 
-/// Deploys a project's working trees on the built-in base, and follows the rollout (docs/guides/03-charts.md).
+/// Deploys a project's working trees on the built-in base, and follows the rollout (docs/guides/02-charts.md).
 ///
 /// The work is done inside the sandbox, by the programs in `Sources/Python/gitops`.
 package struct GitOps: Sendable {

@@ -17,7 +17,7 @@ struct ApplyCommand: AsyncParsableCommand {
 
             Settings and programs may change, but no data may be lost. The lab must stay healthy, its scheduled \
             jobs must still save what they saved, and it must survive a reboot. \
-            docs/guides/06-changes.md has the details.
+            docs/guides/02-charts.md has the details.
 
             If the lab has several repositories, run it in any of them. It applies that one's change, and the \
             uncommitted edits of the others. A change of planned-only roots is only planned, and starts no machine.

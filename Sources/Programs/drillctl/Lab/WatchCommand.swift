@@ -18,7 +18,7 @@ struct WatchCommand: AsyncParsableCommand {
             checked, and its edited sections are drilled in a second sandbox. Nothing here counts for the \
             gate. docs/reference/watch.md has the details.
 
-            In a repository of Argo CD Applications, each save is pushed and synced: see docs/guides/03-charts.md.
+            In a repository of Argo CD Applications, each save is pushed and synced: see docs/guides/02-charts.md.
 
             `drillctl ssh`, `shell`, `forward`, `restore` and `down` work with this lab. Ctrl-C ends it.
 

@@ -1,4 +1,4 @@
-# The lab of docs/guides/08-more-drills.md; test_backups.py has the results.
+# The lab of docs/guides/05-backups.md; test_backups.py has the results.
 schema: 4
 root: ../..
 production: {networks: [192.0.2.1]}

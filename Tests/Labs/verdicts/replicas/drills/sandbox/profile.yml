@@ -1,4 +1,4 @@
-# A lab whose recoveries are no restores. docs/guides/08-more-drills.md quotes its drills.
+# A lab whose recoveries are no restores. Examples/FAILOVERS.md quotes its drills.
 schema: 4
 root: ../..
 
