@@ -92,5 +92,8 @@ struct ChangeCheckTests {
         let drills = ["DatabaseDrop": database, "Rebuild": machine, "PowerCut": Targets()]
         let summary = try #require(JudgedCase(record).summary)
         #expect(summary.drillsOfUntouchedData(among: drills) == (isUntouched ? ["DatabaseDrop"] : nil))
+
+        record.change?.hooksLeftOut = HooksLeftOut(["shop": ["Job migrate"]])
+        #expect(try #require(JudgedCase(record).summary).drillsOfUntouchedData(among: drills) == nil)
     }
 }

@@ -210,8 +210,10 @@ struct ChangeSummary {
     /// Returns the drills that destroy data, of which a release has touched none; nil if there are none.
     ///
     /// A new image touches the data that it backs up, and its tag makes no difference. A drill is left out if the
-    /// survey does not show which data it destroys, or if it destroys a whole machine.
+    /// survey does not show which data it destroys, or if it destroys a whole machine. A hook that the release has
+    /// left out runs at the next sync, and may then migrate any data.
     func drillsOfUntouchedData(among drills: [String: Targets]) -> [String]? {
+        guard record.change?.hooksLeftOut == nil else { return nil }
         let users = record.change?.usersOfImages ?? []
         let touchedLabels = labelsOfData(touchedBy: harmless.withoutNewTags(of: users), usersOfImages: users)
         let untouched = drills.filter { _, targets in
