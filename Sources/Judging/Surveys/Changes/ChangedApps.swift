@@ -17,13 +17,9 @@ package struct ChangedApps: Codable, Sendable, Equatable {
         let cluster = Cluster(before: effects.first.kubernetesFields, after: effects.last)
         var namespaces: Set<String> = []
         var deployments: Set<String> = []
-        let all = effects.each
+        let all = effects.withoutNewTags(of: usersOfImages)
         hasMigrated = all.contains(where: \.isOfMigration) ? true : nil
-        func isOnlyNewTag(_ effect: Effect) -> Bool {
-            guard effect.kind != .removed, let object = NamespacedObject(effect.item) else { return false }
-            return usersOfImages.contains(object.title) && cluster.hasOnlyOtherImages(object)
-        }
-        for effect in all where !effect.isOfMigration && !isOnlyNewTag(effect) {
+        for effect in all where !effect.isOfMigration {
             guard effect.kind != .removed, let object = NamespacedObject(effect.item),
                 cluster.isOfAnApp(object.namespace), let affected = cluster.deployments(affectedBy: object)
             else { return nil }
@@ -144,10 +140,6 @@ private struct Cluster {
         return !after.contains { object, fields in
             !object.contains("/") && fields.contains { $0.key.hasSuffix(".namespace") && $0.value == digest }
         }
-    }
-
-    func hasOnlyOtherImages(_ object: NamespacedObject) -> Bool {
-        changedFields(of: object).allSatisfy { $0.hasSuffix("].image") || ChartVersions.isLabel($0) }
     }
 
     /// Whether it can get new pods without a boot; a pod of an operator, or of a paused Deployment, cannot.
