@@ -19,6 +19,7 @@ import Testing
                 rules:
                   - {paths: ['clones/**'], classes: [gitops], why: what production is made from}
                   - {paths: ['**/migrations/**'], classes: [postgres], why: a migration}
+                  - {paths: ['clones/**'], content: 'vault write', classes: [vault], why: a login of Vault}
 
                 """
             files["docs/RECOVERY.md"] = "# Recovery\n\n## The database is lost\n\n```sh\n\(command)\n```\n"
@@ -112,6 +113,18 @@ import Testing
         let approved = try await run(in: lab, String(options))
         #expect(approved.contains("\naccepted: Apply, DatabaseDrop have passed, with your approval\n"))
         #expect(approved.hasSuffix("\nnext: git push\n"))
+    }
+
+    @Test func `a picture in a release needs an approval, and not every drill`() async throws {
+        let lab = try await Self.project()
+        try await lab.sh(#"printf 'PNG\000\001' >logo.png"#)
+        try await commit([], in: lab)
+        try await apply(in: lab)
+        let said = try await run(in: lab)
+        let reason = "only your approval is missing: the gate cannot search clones/pages/logo.png\n"
+        #expect(said.contains(reason), "\(said)")
+        let options = try #require(said.firstMatch(of: /drillctl gate (.*)\n$/)).1
+        #expect(try await run(in: lab, String(options)).hasSuffix("\nnext: git push\n"))
     }
 
     @Test func `a README needs no lab and no drill`() async throws {

@@ -19,6 +19,8 @@ struct Classification: Sendable {
     private(set) var problems: [String] = []
     /// The paths that need a person's approval, in the order of the files.
     private(set) var pathsToApprove: [String] = []
+    /// Those of ``pathsToApprove`` that are there because the rules cannot search them.
+    private(set) var unsearchablePaths: [String] = []
     /// For each changed path, the profiles that own it; empty for a file that all profiles share.
     private var owners: [String: Set<String>] = [:]
     /// The lines in `rules.yml` of the rules whose search has exceeded its limit.
@@ -82,7 +84,7 @@ struct Classification: Sendable {
         } else if matchingRules.isEmpty {
             problems.append("no rule of \(GateConfiguration.rulesFile) matches \(path)")
         }
-        refuseIfUnsearchable(file, by: rulesForPath)
+        handleIfUnsearchable(file, under: configuration)
     }
 
     /// A rule that calls a file harmless is overruled if a verdict depends on the file.
@@ -101,9 +103,17 @@ struct Classification: Sendable {
     }
 
     /// A binary file or a file in Git LFS cannot be searched, so its class is unknown and it gets all classes.
-    private mutating func refuseIfUnsearchable(_ file: ChangedFile, by rulesForPath: [CompiledRule]) {
-        let hasContentRule = rulesForPath.contains { $0.rule.content != nil }
-        guard hasContentRule, file.isContentHidden, !file.isDeleted else { return }
+    ///
+    /// An app has such files, for example its logo. There, a person decides whether the classes of the path are enough.
+    private mutating func handleIfUnsearchable(_ file: ChangedFile, under configuration: GateConfiguration) {
+        guard file.isContentHidden, !file.isDeleted,
+            configuration.rules.rules.contains(where: { $0.content != nil && $0.matches(path: file.path) })
+        else { return }
+        if configuration.clone != nil || configuration.classesAsSourceOfImage(of: file.path) != nil {
+            pathsToApprove.append(file.path)
+            unsearchablePaths.append(file.path)
+            return
+        }
         problems.append(
             "the diff does not show the contents of \(file.path), so it may be of any class; the gate cannot search a "
                 + "file that is binary, in LFS, or larger than \(LabFiles.largestTextInMegabytes) MB")

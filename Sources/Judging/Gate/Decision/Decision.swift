@@ -9,6 +9,8 @@ struct Decision: Sendable {
     let problems: [Problem]
     /// The changed files that still wait for a person's approval.
     let unapprovedPaths: [String]
+    /// The changed files of an app that the rules cannot search, such as pictures.
+    let unsearchablePaths: [String]
     /// The drills and checks that the change requires.
     let drills: [RequiredRun]
     /// Remarks, such as hints that suggest more checks for the policy; they do not affect the decision.
@@ -18,9 +20,19 @@ struct Decision: Sendable {
 
     /// The reasons for a refusal that running drills cannot fix.
     var reasons: [String] {
-        let files = unapprovedPaths.joined(separator: ", ")
-        let approval = "a person has to decide, because the gate relies on: \(files)"
-        return problems.map(\.reason) + (unapprovedPaths.isEmpty ? [] : [approval])
+        problems.map(\.reason)
+            + unapprovedFiles.map {
+                "a person has to decide, because \($0.why): \($0.paths.joined(separator: ", "))"
+            }
+    }
+
+    /// ``unapprovedPaths``, by the reason for which they need an approval.
+    var unapprovedFiles: [(why: String, paths: [String])] {
+        let unsearchable = Set(unsearchablePaths)
+        return [
+            (why: "the gate relies on", paths: unapprovedPaths.filter { !unsearchable.contains($0) }),
+            (why: "the gate cannot search", paths: unapprovedPaths.filter(unsearchable.contains)),
+        ].filter { !$0.paths.isEmpty }
     }
 
     var isAccepted: Bool { reasons.isEmpty && drills.allSatisfy(\.missing.isEmpty) }

@@ -73,7 +73,7 @@ struct PromotionGate: Sendable {
                 + gapsInEvidence(for: classes, in: classification, checks: checks),
             unapprovedPaths: areFilesApproved
                 ? [] : (classification.pathsToApprove + pathsToApprove).distinct,
-            drills: checks + drills, notes: notes,
+            unsearchablePaths: classification.unsearchablePaths, drills: checks + drills, notes: notes,
             repairs: classes.isEmpty ? [] : evidenceRepairs)
     }
 

@@ -86,7 +86,8 @@ struct Refusal {
         let files = decision.unapprovedPaths
         let subject =
             files.isEmpty
-            ? decision.drills.flatMap(\.toApprove).distinct.inBrief : "the gate relies on \(files.inBrief)"
+            ? decision.drills.flatMap(\.toApprove).distinct.inBrief
+            : decision.unapprovedFiles.map { "\($0.why) \($0.paths.inBrief)" }.joined(separator: "; ")
         let only = decision.problems.isEmpty ? "only " : ""
         return Refusal(
             reason: toRun.isEmpty
