@@ -171,7 +171,7 @@ let package = Package(
 
         module(
             "PinnedTools", in: "Lab",
-            ["Boundary", "DrillManifest", "EmbeddedPython", "Machines", "StrictYAML", subprocess]),
+            ["Basics", "Boundary", "DrillManifest", "EmbeddedPython", "Machines", "StrictYAML", subprocess]),
         module(
             "Provisioning", in: "Lab",
             [

@@ -6,7 +6,9 @@ package struct Emulation {
     package let reason: String
     package let remedy: String
 
-    /// Nil if KVM is used, or has not been tried yet. A trial needs an image, so the first build of a lab makes it.
+    /// Nil if KVM is used, or has not been tried yet.
+    ///
+    /// A trial needs an image, so the first build of a lab makes it.
     package init?(by cache: Cache, device: String = "/dev/kvm") {
         let memory = Self.memory(in: cache)
         if !FileManager.default.fileExists(atPath: device) {

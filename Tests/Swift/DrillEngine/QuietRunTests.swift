@@ -90,7 +90,7 @@ struct QuietRunTests {
             }
             lab.onRun = { self.made.withLock { $0 += 1 } }
             let runs = QuietRuns(lab: lab, cache: cache, shared: shared, mayReboot: true)
-            return try await runs.besidePlainRuns(say: { _ in }) {
+            return try await runs.besidePlainRuns(say: sayNothing) {
                 let slot = try await queue.acquire(memoryMB: 1)
                 defer { slot.release() }
                 return try await verdict(of: one, with: runs)
@@ -124,7 +124,7 @@ struct QuietRunTests {
         var lab = ImaginedLab { _ in Churn() }
         lab.onRun = { for await _ in begun {} }
         let runs = QuietRuns(lab: lab, cache: host.cache, shared: .init(), mayReboot: true)
-        let plain = try await runs.besidePlainRuns(say: { _ in }) {
+        let plain = try await runs.besidePlainRuns(say: sayNothing) {
             #expect(await runs.cachedPlainRuns() == nil)
             begin.finish()
             return try await runs.plain(in: .beside) { _ in }
@@ -214,3 +214,5 @@ struct ImaginedLab: QuietRunSource {
         for stage in plan.stages where try await !goesOn(QuietRun(stage, churn: churn(stage))) { return }
     }
 }
+
+private func sayNothing(_: String) {}

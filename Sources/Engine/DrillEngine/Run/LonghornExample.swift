@@ -6,7 +6,9 @@ import Machines
 import QEMUProvider
 
 extension DrillEnvironment {
-    /// On emulated machines, Longhorn's own timeouts end its requests. That would show only after hours.
+    /// On emulated machines, Longhorn's own timeouts end its requests.
+    ///
+    /// That would show only after hours.
     package var needsKVM: Bool {
         checkout.isLonghornExample && settings.variables["DRILL_ACCELERATOR", default: ""].isEmpty
     }

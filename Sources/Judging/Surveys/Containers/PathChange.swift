@@ -33,7 +33,9 @@ struct PathChange {
     private let view: ContainerView
     private let named: Set<String>
     private let newlyNamed: Set<String>
-    /// Those of them that only a setting with a new name has. That name may be misspelt.
+    /// Those of them that only a setting with a new name has.
+    ///
+    /// That name may be misspelt.
     private let ofNewSettings: Set<String>
     /// The paths that it no longer names, if it now names one that has none of its files.
     private var replaced: Set<String> = []

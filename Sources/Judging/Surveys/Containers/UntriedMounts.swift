@@ -29,7 +29,9 @@ struct UntriedMounts {
         }
     }
 
-    /// No survey sees a job's container. Where a job leaves its backups is judged by running it.
+    /// No survey sees a job's container.
+    ///
+    /// Where a job leaves its backups is judged by running it.
     private func ofJobs(using claim: LabSurvey.Item) -> SurveyComparison.ItemFinding? {
         guard let later = after.items(.claim).first(where: { $0.id == claim.id }),
             later.list("workloads").isEmpty, later.list("jobs").isEmpty, claim.list("workloads").isEmpty,

@@ -103,7 +103,9 @@ package struct Protection {
         }
     }
 
-    /// A command may report success and keep nothing. One whose segments were not found before either is not judged.
+    /// A command may report success and keep nothing.
+    ///
+    /// One whose segments were not found before either is not judged.
     private func lostSegment(of primary: LabSurvey.Item, after oldServers: [LabSurvey.Item]) -> Finding? {
         let wasFound = oldServers.compactMap(\.isSegmentFound)
         guard primary.isSegmentFound == false, !wasFound.contains(false) else { return nil }
