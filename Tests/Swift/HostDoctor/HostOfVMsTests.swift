@@ -4,7 +4,7 @@ import Testing
 @testable import HostDoctor
 @testable import Machines
 
-struct LonghornHostTests {
+struct HostOfVMsTests {
     private let folder = FileManager.default.temporaryDirectory.appending(path: "doctor-\(UUID())").path
 
     @Test(arguments: [Accelerator.kvm, .emulation])
