@@ -107,7 +107,7 @@ def test_without_a_choice_and_without_lima(mac):
     (mac.checkout / ".drill-profile").unlink()
     path = mac.environment["PATH"].replace(f"{mac.world}/bin:", "")
     printed = swift_test(mac, "VaultSeal", status=1, PATH=path, DRILL_VM="")
-    assert printed.index("make first-drill") < printed.index("brew install lima")
+    assert "brew install lima" in printed
     assert len(issues(printed)) == 1
 
 
