@@ -65,7 +65,7 @@ struct GitOpsProvisioning: LabRecipe {
         var key = CacheKey()
         try profile.addDeployedInputs(to: &key)
         try key.add("programs", folder: GitOps.programs, except: "reading")
-        key.add("pulled images", string: try gitOps.generationOfPulledImages(in: .standard()))
+        key.add("pulled images", string: try profile.pulledImages.generation())
         return key.digest
     }
 

@@ -41,6 +41,7 @@ package final class Profile: Sendable {
     /// What deploys it on the built-in base; nil if it builds its own lab.
     package let gitOps: GitOps?
     package let imageSources: [ImageSource]
+    package let pulledImages: PulledImages
     /// The images of these sources and of `apply --image`; empty until ``withImages(from:progress:given:)`` has built them.
     package let images: [OwnImage]
     /// If a change is applied to its lab, the profile's folder in the user's own clone; otherwise nil.
@@ -103,6 +104,7 @@ package final class Profile: Sendable {
             try GitOps($0, of: manifest, files: components.files, original: original)
         }
         imageSources = try ImageSource.all(in: manifest, files: profileFiles, original: original)
+        pulledImages = PulledImages(of: manifest, original: original)
         images = []
         folderInClone = nil
         _ = try Downloads(of: manifest)
@@ -132,6 +134,7 @@ package final class Profile: Sendable {
         gateSettings = other.gateSettings
         changes = other.changes
         imageSources = other.imageSources
+        pulledImages = other.pulledImages
         var gitOps = other.gitOps
         gitOps?.settings.images = images
         self.gitOps = gitOps

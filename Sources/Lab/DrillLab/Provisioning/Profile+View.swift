@@ -29,9 +29,10 @@ extension Profile {
             try Data().write(to: file)
             if closed.contains(path) { chmod(file.path, 0) }
         }
-        let mounts = Self.collapsing(replaced, among: all).map {
+        var mounts = Self.collapsing(replaced, among: all).map {
             Mount(source: "\(standIns)/\($0)", target: "\(testbed.workingFolder)/\($0)")
         }
+        if manifest.downloads != nil, gitOps == nil { mounts.append(try pulledImages.mount()) }
         return testbed.with { $0.mounts += mounts }
     }
 

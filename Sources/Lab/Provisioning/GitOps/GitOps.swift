@@ -82,6 +82,7 @@ package struct GitOps: Sendable {
 
     package var settings: GitOpsSettings
     private let archiveFolder: String
+    private let pulledImages: PulledImages
 
     /// - Parameter original: If the files are a copy, their original folder, which has the images that git ignores.
     package init(_ node: YAMLNode, of manifest: ProfileManifest, files: ProfileFiles, original: String?)
@@ -89,8 +90,8 @@ package struct GitOps: Sendable {
     {
         let folder = URL(filePath: manifest.folder).standardizedFileURL.path
         settings = try GitOpsSettings(node, of: manifest, in: folder, files: files, original: original)
-        archiveFolder =
-            "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
+        archiveFolder = "\(manifest.folder(below: original))/\(Self.imagesFolder)"
+        pulledImages = PulledImages(of: manifest, original: original)
         guard (try? FileManager.default.destinationOfSymbolicLink(atPath: archiveFolder)) == nil else {
             throw node.error("\(archiveFolder) is a link, which is never followed; make it a folder")
         }
@@ -110,21 +111,6 @@ package struct GitOps: Sendable {
             $0.hasSuffix(".tar")
         }
         .map { "\(archiveFolder)/\($0)" }
-    }
-
-    /// The host's folder with the images that were pulled; each profile has its own, since a sandbox writes them.
-    package func pulledImages(in cache: Cache) -> String {
-        var key = CacheKey()
-        key.add("profile", string: archiveFolder)
-        return "\(cache.root)/pulled/images-\(key.digest.prefix(16))"
-    }
-
-    /// An id that changes when the folder of pulled images is deleted, which is the only way to pull a tag again.
-    package func generationOfPulledImages(in cache: Cache) throws -> String {
-        try HostFiles.makePrivateFolder(pulledImages(in: cache))
-        let mark = SharedPath("\(pulledImages(in: cache))/generation")
-        if try !mark.exists() { try mark.replace(with: Array(UUID().uuidString.utf8)) }
-        return try mark.text()
     }
 
     /// Gives the lab the files of `~/lab`, and makes Argo CD start to deploy them.
@@ -222,10 +208,9 @@ package struct GitOps: Sendable {
 
     private func run(_ arguments: [String], input: String? = nil, in testbed: Testbed) async throws -> String
     {
-        let pulled = try pulledImages(in: .standard())
-        try HostFiles.makePrivateFolder(pulled)
+        let pulled = try pulledImages.mount()
         return try await testbed.with {
-            $0.mounts.append(Mount(source: pulled, target: "/images/pulled", writable: true))
+            $0.mounts.append(pulled)
             if HostFiles.isFolder(archiveFolder) {
                 $0.mounts.append(Mount(source: archiveFolder, target: "/images/own"))
             }

@@ -72,8 +72,8 @@ struct GitOpsBench {
         let copy = try DrillEnvironment(
             checkout: project.checkout, profile: project.checkout.profile(named: environment.profile.name),
             provider: environment.provider, say: tell)
-        let pulled = copy.profile.gitOps?.pulledImages(in: copy.cache)
-        defer { if let pulled { try? FileManager.default.removeItem(atPath: pulled) } }
+        let pulled = try copy.profile.pulledImages.folder()
+        defer { try? FileManager.default.removeItem(atPath: pulled) }
         let (events, sink) = AsyncThrowingStream<WatchEvent, any Error>.makeStream()
         return try await withThrowingTaskGroup(of: Void.self) { group in
             defer { group.cancelAll() }
