@@ -2,7 +2,8 @@
 """bench-release.py RELEASE ROUNDS FILTER: times what an operator waits for, with a release and with this checkout.
 
 The two take turns. FILTER is a regular expression that chooses among `first`, `charts`, `image` and `commits`. Each
-row is printed as soon as it is measured. The release is built in .build/release-COMMIT.
+row is printed as soon as it is measured. The release is built in .build/release-COMMIT. For `first`,
+.build/bench-first-COMMIT.log shows where the time went.
 """
 
 import os
@@ -55,17 +56,24 @@ def program_of(commit: str) -> str:
     return str(folder / ".build/debug/drillctl")
 
 
-def run(command: list[str], folder: Path, **more: str) -> str:
-    """Runs a command as an operator would, and not as CI or make does."""
+def timed_lines(command: list[str], folder: Path, **more: str) -> list[tuple[float, str]]:
+    """Runs a command as an operator would, and not as CI or make does. Returns each line with its second."""
     own = ("CI", "DRILL_PROFILE", "DRILLS_ONLY", "FILTER", "MAKEFLAGS", "MAKELEVEL")
     variables = {name: value for name, value in os.environ.items() if name not in own}
     variables |= {"XDG_CONFIG_HOME": str(TOP / ".build/bench")} | more
-    ended = subprocess.run(
+    began = time.monotonic()
+    with subprocess.Popen(
         command, cwd=folder, env=variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
-    )
-    if ended.returncode != 0:
-        sys.exit(f"{ended.stdout}bench: error: `{' '.join(command)}` exited with {ended.returncode}")
-    return ended.stdout
+    ) as process:
+        lines = [(time.monotonic() - began, line) for line in process.stdout or []]
+    if process.returncode != 0:
+        printed = "".join(line for _, line in lines)
+        sys.exit(f"{printed}bench: error: `{' '.join(command)}` exited with {process.returncode}")
+    return lines
+
+
+def run(command: list[str], folder: Path, **more: str) -> str:
+    return "".join(line for _, line in timed_lines(command, folder, **more))
 
 
 def seconds_of(command: list[str], folder: Path, **more: str) -> float:
@@ -94,7 +102,9 @@ def first_command(commit: str) -> list[float]:
         folder = Path(scratch, "clone") if commit == "HEAD" else folder_of(commit)
         clone(commit, folder)
         command = ["make", "drill", "PROFILE=cluster", "FILTER=VaultSeal"]
-        return [seconds_of(command, folder, DRILL_CACHE=f"{scratch}/cache", CI="true")]
+        lines = timed_lines(command, folder, DRILL_CACHE=f"{scratch}/cache", CI="true")
+    (TOP / f".build/bench-first-{commit}.log").write_text("".join(f"{at:4.0f} s  {line}" for at, line in lines))
+    return [next(at for at, line in lines if re.match(r"VaultSeal / .*: passed", line)), lines[-1][0]]
 
 
 def seconds_of_change(name: str, project: str, commit: str) -> float:
@@ -137,16 +147,15 @@ def three_commits(commit: str) -> list[float]:
 
 
 class Measurement(NamedTuple):
-    subject: str
     columns: list[str]
     turn: Callable[[str], list[float]]
 
 
 MEASUREMENTS = {
-    "first": Measurement("The first command takes", ["first command"], first_command),
-    "charts": Measurement("The three changes take", CHARTS, everyday_charts),
-    "image": Measurement("The two releases take", ["ok-tag", "ok-page"], new_image),
-    "commits": Measurement("Three commits take", ["first", "second", "third"], three_commits),
+    "first": Measurement(["first verdict", "whole command"], first_command),
+    "charts": Measurement(CHARTS, everyday_charts),
+    "image": Measurement(["ok-tag", "ok-page"], new_image),
+    "commits": Measurement(["first commit", "second commit", "third commit"], three_commits),
 }
 
 
@@ -156,16 +165,17 @@ def print_row(*cells: str) -> None:
 
 def compare(measurement: Measurement, release: str, rounds: int) -> None:
     commits = {release: commit_of(release), "this checkout": "HEAD"}
-    totals: dict[str, list[float]] = {name: [] for name in commits}
+    rows: dict[str, list[list[float]]] = {name: [] for name in commits}
     print_row("program", *measurement.columns)
     print_row(*["---"] * (1 + len(measurement.columns)))
     for _ in range(rounds):
         for name, commit in commits.items():
             seconds = measurement.turn(commit)
-            totals[name].append(sum(seconds))
+            rows[name].append(seconds)
             print_row(name, *(f"{one:.0f} s" for one in seconds))
-    old, new = map(statistics.median, totals.values())
-    print(f"\n{measurement.subject} {new / old:.2f} times as long as with {release}.\n", flush=True)
+    old, new = (map(statistics.median, zip(*turns, strict=True)) for turns in rows.values())
+    print_row("ratio of the medians", *(f"{own / other:.2f}" for own, other in zip(new, old, strict=True)))
+    print(flush=True)
 
 
 def main(release: str, rounds: str, pattern: str) -> None:
