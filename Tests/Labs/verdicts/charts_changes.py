@@ -206,7 +206,11 @@ kind: IngressRoute
 metadata: {name: teams}
 spec:
   entryPoints: [websecure]
-  routes: [{kind: Rule, match: "Host(`*.teams.acme.test`)", services: [{name: links, port: 4567}]}]
+  routes:
+    - kind: Rule
+      match: Host(`*.teams.acme.test`)
+      middlewares: [{name: localIp@file}]
+      services: [{name: links, port: 4567}]
   tls: {}
 """
 BALANCER = """apiVersion: v1
