@@ -42,7 +42,8 @@ import Testing
                 MountEntry.all(of: "\(pid)").contains { $0.root.contains(scratch.path.dropFirst(4)) }
             } ? nil : ()
         }
-        #expect(exists(cgroup))
+        // Only systemd removes it before the next start.
+        #expect(exists(cgroup) || cgroup.contains(".scope/"))
 
         let runs = try RunFolders.open(environment: ["DRILL_RUNS": scratch.path])
         let report = try await Reaper(runs: runs).reap()

@@ -38,20 +38,46 @@ extension ControlGroup {
 
     /// Does for this running process what `systemd-run --scope -p Delegate=yes` does for a new one.
     private static func scope() async -> ControlGroup? {
-        let unit = "recovery-drills-\(getpid()).scope"
-        let call = [
-            "busctl", geteuid() == 0 ? "--system" : "--user", "call", "org.freedesktop.systemd1",
-            "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager", "StartTransientUnit",
-            "ssa(sv)a(sa(sv))", unit, "fail", "3", "PIDs", "au", "1", "\(getpid())", "Delegate", "b", "true",
-            "TasksMax", "t", "\(UInt64.max)", "0",
+        let name = "recovery-drills-\(getpid())"
+        let unit = "\(name).scope"
+        let properties = [
+            ["PIDs", "au", "1", "\(getpid())"], ["Delegate", "b", "true"],
+            ["TasksMax", "t", "\(UInt64.max)"],
         ]
-        let said = try? await HostCommand.run(
-            call, environment: ["XDG_RUNTIME_DIR": "/run/user/\(geteuid())"], deadline: .seconds(20))
-        // Another task of this process may have asked a moment ago.
-        guard let said, said.succeeded || said.errorText.contains("already") else { return nil }
-        return try? await eventually("systemd has moved this process", within: .seconds(10)) {
+        guard await startUnit(unit, with: properties) else { return nil }
+        let scope = try? await eventually("systemd has moved this process", within: .seconds(10)) {
             try [own().aboveLeaf].first { $0.name == unit && $0.isWritable }
         }
+        // If this fails, the next run removes the machines' cgroups.
+        if let scope, geteuid() != 0 { _ = await startUnit("\(name).service", with: sweeper(of: scope)) }
+        return scope
+    }
+
+    /// The properties of a service that removes a scope's cgroups when the scope ends, even after a SIGKILL.
+    ///
+    /// A user's systemd cannot remove them itself, since they belong to the machines' ids.
+    private static func sweeper(of scope: ControlGroup) -> [[String]] {
+        let command = Disk.asOwner + ["find", scope.path, "-depth", "-type", "d", "-delete"]
+        let ignoresFailure = "true"
+        return [
+            ["BindsTo", "as", "1", scope.name], ["After", "as", "1", scope.name],
+            ["Type", "s", "oneshot"], ["RemainAfterExit", "b", "true"],
+            ["ExecStop", "a(sasb)", "1", command[0], "\(command.count)"] + command + [ignoresFailure],
+        ]
+    }
+
+    /// Asks this user's systemd for a transient unit; each property is its name, its D-Bus type and its value.
+    private static func startUnit(_ unit: String, with properties: [[String]]) async -> Bool {
+        let call = [
+            "busctl", geteuid() == 0 ? "--system" : "--user", "--", "call", "org.freedesktop.systemd1",
+            "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager", "StartTransientUnit",
+            "ssa(sv)a(sa(sv))", unit, "fail", "\(properties.count)",
+        ]
+        let said = try? await HostCommand.run(
+            call + properties.joined() + ["0"], environment: ["XDG_RUNTIME_DIR": "/run/user/\(geteuid())"],
+            deadline: .seconds(20))
+        // Another task of this process may have asked a moment ago.
+        return said?.succeeded == true || said?.errorText.contains("already") == true
     }
 
     /// Moves all processes to ``leaf`` and passes the controllers on; it retries, since a process may fork meanwhile.
