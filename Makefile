@@ -8,7 +8,7 @@ else
 
 .DEFAULT_GOAL := help
 .PHONY: help setup build up down test first-drill drill soak gameday wall-trace report-check lint fmt bench doctor clean
-.PHONY: install dist programs tutorial debian13 slices recordings
+.PHONY: install dist programs tutorial debian13 stock-debian slices recordings
 
 # From 6.4 on, Swift defaults to another build system, which puts programs and tests elsewhere. Scripts name this one too.
 native := --build-system native
@@ -157,6 +157,9 @@ tutorial: dist ## unpack that package into an empty folder, and follow Examples/
 
 debian13: dist ## install that package in a new Debian 13 root, and follow the tutorial with Debian 13 machines
 	@Scripts/dev/test-debian13.sh $(package) $(tarball)
+
+stock-debian: dist ## install that package in an emulated Debian 12, and drill cluster there; resumes if it was stopped
+	@Scripts/dev/test-stock-debian.sh $(package)
 
 clean: ## remove what was built; evidence and the lab's cache stay (docs/reference/install.md)
 	@swift package clean
