@@ -12,6 +12,8 @@ struct Impact {
     let afterFault: [String: LabSurvey.Item]
     /// The items of the survey after the recovery, by their ids.
     let last: [String: LabSurvey.Item]
+    /// What was pushed between the two.
+    let pushes: [Push]
     private var hitServerLabels: Set<String> = []
 
     init(
@@ -22,6 +24,7 @@ struct Impact {
         self.churn = churn
         self.first = first
         self.last = last
+        pushes = first.compactMap { id, old in Push(from: old, to: last[id]) }
         beforeFault = history.beforeFault.itemsByID
         afterFault = history.afterFault.itemsByID
         let damagedDataFiles = first.values.filter { item in item.isRewrittenByProgram && hasHit(item) }

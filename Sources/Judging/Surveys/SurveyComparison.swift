@@ -308,6 +308,7 @@ extension SurveyComparison {
     }
 
     private mutating func compare(_ old: LabSurvey.Item, with new: LabSurvey.Item, _ impact: Impact) {
+        let new = new.rows == old.rows ? new : new.without(impact.pushes, since: old)
         let comparison = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
         updateStatistics(with: comparison)
         let changes = comparison.changes

@@ -71,6 +71,26 @@ struct CellTests {
         #expect(lost.hasFindings && !lost.hasOnlyOtherValues)
     }
 
+    @Test func `a cell may move on to a new commit of its repository without a quiet run`() {
+        func forge(_ table: Table, commits: [UInt32]) -> LabSurvey {
+            var repository = LabSurvey.Item(.repository, "/srv/app.git", in: "db")
+            repository.count = commits.count
+            repository.rows = Checksums(values: commits.map { $0 &* 0x9E37_79B1 }.sorted())
+            return LabSurvey(items: table.survey.items + [repository])
+        }
+        func noting(_ commit: UInt32) -> Table { Table().raising("seen", in: [0], by: commit) }
+        func fails(_ after: Table) -> Bool {
+            SurveyComparison(
+                from: forge(noting(901), commits: [900, 901]), to: forge(after, commits: [900, 901, 902]),
+                churn: Churn()
+            ).hasFindings
+        }
+        #expect(!fails(noting(902)))
+        #expect(fails(noting(900)) && fails(noting(903)))
+        #expect(fails(noting(902).raising("balance", in: [0])))
+        #expect(fails(noting(902).raising("seen", in: [1], by: 902)))
+    }
+
     @Test func `a push may change one more row, as the push of a quiet run does`() {
         func forge(_ table: Table, pushes: Int) -> LabSurvey {
             let repositories = (0..<3).map { number in
