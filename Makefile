@@ -159,6 +159,7 @@ debian13: dist ## install that package in a new Debian 13 root, and follow the t
 	@Scripts/dev/test-debian13.sh $(package) $(tarball)
 
 stock-debian: dist ## install that package in an emulated Debian 12, and drill cluster there; resumes if it was stopped
+	@Scripts/setup.sh --provider=qemu
 	@Scripts/dev/test-stock-debian.sh $(package)
 
 clean: ## remove what was built; evidence and the lab's cache stay (docs/reference/install.md)

@@ -15,7 +15,7 @@ die() { printf 'stock-debian: error: %s\n' "$*" >&2; exit 2; }
 package=$(realpath "$1")
 cd "$(dirname "$0")/../.."
 
-folder=/var/tmp/recovery-drills-stock-debian
+folder=/var/cache/recovery-drills-stock-debian
 root=$folder/root
 # The cache has the same path in the VM, since the keys of some entries have it.
 cache=$folder/cache
