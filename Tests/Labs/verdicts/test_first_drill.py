@@ -58,9 +58,12 @@ def test_a_container_without_a_restart_policy_fails_the_power_cut(drilled):
     assert said.startswith("failed") and "forgotten" in said
 
 
-@pytest.mark.parametrize("name", ["killed", "data deleted"])
-def test_the_authors_sections_pass(drilled, name):
-    assert drilled.cases()[name].said.startswith("passed")
+def test_the_authors_section_passes(drilled):
+    assert drilled.cases()["killed"].said.startswith("passed")
+
+
+def test_the_restore_of_an_empty_database_is_unproven(drilled):
+    assert drilled.cases()["data deleted"].said.startswith("unproven: no old data was restored")
 
 
 def test_junit_has_one_test_for_each_case(drilled):
@@ -68,5 +71,5 @@ def test_junit_has_one_test_for_each_case(drilled):
     assert {(test.get("classname"), test.get("name")): [child.tag for child in test] for test in suite} == {
         ("sandbox.PowerCut", "all machines"): ["failure"],
         ("sandbox.RedisServerIsDown", "killed"): [],
-        ("sandbox.RestoreTheShop", "data deleted"): [],
+        ("sandbox.RestoreTheShop", "data deleted"): ["error"],
     }
