@@ -131,20 +131,34 @@ enum GateDraft {
     }
 
     static func policy(for profile: String, hasPlays: Bool) -> String {
-        let checks = ChangeClass.allCases.filter(\.canBeApplied).map { changeClass in
-            "    \(changeClass): [Apply\(hasPlays && changeClass == .ansible ? ", Idempotence" : "")]\n"
+        """
+        # A verdict older than this does not count.
+        maxAgeDays: 40
+        # Stand-ins of parity.yml that you accept for a class of changes.
+        grants: []
+        # What must have passed beside the drills, by profile and class. `Apply` applies the change to the base's lab.
+        # The gate then also requires the drills that restore the data which the change has touched.
+        # Add `Parity` and `Plan` once the manifest has them under `gates`.
+        checks:
+        \(checks(of: profile, hasPlays: hasPlays).map { "  \($0)\n" }.joined())
+        """
+    }
+
+    /// A profile's lines below the policy's key `checks`.
+    static func checks(of profile: String, hasPlays: Bool) -> [String] {
+        ["\(profile):"]
+            + ChangeClass.allCases.filter(\.canBeApplied).map { changeClass in
+                "  \(changeClass): [Apply\(hasPlays && changeClass == .ansible ? ", Idempotence" : "")]"
+            }
+    }
+
+    /// Drafted rules in which the files of production need the drills of playbooks and those of Applications.
+    ///
+    /// The gate then sees from `Apply` which of the labs a change concerns.
+    static func rulesForBothLabs(from rules: String) -> String {
+        rules.replacing(/(?m)^(  - paths: &lab \[)(.*\n    classes: \[)(?:ansible|gitops)\]$/) { rule in
+            let clones = rule.2.contains("'clones/**'") ? "" : "'clones/**', "
+            return "\(rule.1)\(clones)\(rule.2)ansible, gitops]"
         }
-        return """
-            # A verdict older than this does not count.
-            maxAgeDays: 40
-            # Stand-ins of parity.yml that you accept for a class of changes.
-            grants: []
-            # What must have passed beside the drills, by profile and class. `Apply` applies the change to the base's lab.
-            # The gate then also requires the drills that restore the data which the change has touched.
-            # Add `Parity` and `Plan` once the manifest has them under `gates`.
-            checks:
-              \(profile):
-            \(checks.joined())
-            """
     }
 }

@@ -271,6 +271,7 @@ package struct NewProject: Sendable {
                 ("evidence/.gitignore", "*\n!.gitignore\n"),
             ]
         var result = known
+        let joined = try joinOtherProfiles(with: map, hasPlays: hasPlays)
         for (path, text) in files {
             let file = URL(filePath: "\(tree.folder)/\(path)")
             try FileManager.default.createDirectory(
@@ -280,7 +281,7 @@ package struct NewProject: Sendable {
                 result.written.append(path)
             } catch let error as CocoaError where error.code == .fileWriteFileExists {
                 if path.isInside(folder) { result.notes.append("\(path) is yours, and was not changed") }
-                guard path == "RECOVERY_MAP.md" else { continue }
+                guard path == "RECOVERY_MAP.md", joined.isEmpty else { continue }
                 let rows = text.split(separator: "\n").filter { $0.hasPrefix("| \(name) |") }
                 guard !rows.isEmpty else { continue }
                 result.notes +=
@@ -288,6 +289,7 @@ package struct NewProject: Sendable {
             }
         }
         try DraftRecord(of: name, in: tree).save(result.written)
+        result.written += joined
         let ignored = try tree.ignored(matching: result.written)
         if !ignored.isEmpty {
             result.notes.append("git ignores \(ignored.inWords); add them with `git add --force`")

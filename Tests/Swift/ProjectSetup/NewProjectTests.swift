@@ -43,6 +43,23 @@ struct NewProjectTests {
                 == "sandbox")
     }
 
+    @Test func aSecondLabJoinsTheMapAndTheGate() async throws {
+        let repository = try UsersRepository()
+        try await repository.initialize()
+        let rules = try repository.text(".gate/rules.yml").replacing("[ansible]", with: "[gitops]")
+        try repository.write(rules, to: ".gate/rules.yml")
+        _ = try await NewProject(named: "servers", around: repository.path).describe(
+            inventory: nil, runbook: nil)
+        let map = try RecoveryMap(contentsOf: "\(repository.path)/RECOVERY_MAP.md")
+        #expect(map.rows.map(\.profile) == ["sandbox", "servers"])
+        #expect(map.waivers.map(\.profile) == ["sandbox", "servers"])
+        #expect(
+            try repository.text(".gate/policy.yml").contains(
+                "\n  servers:\n    ansible: [Apply, Idempotence]\n"))
+        #expect(try repository.text(".gate/rules.yml").contains("classes: [ansible, gitops]"))
+        #expect(GateConfiguration.problem(in: repository.path) == nil)
+    }
+
     @Test func nothingIsOverwritten() async throws {
         let repository = try UsersRepository(UsersRepository.lab.merging(["RECOVERY_MAP.md": "mine"]) { $1 })
         let result = try await repository.initialize()

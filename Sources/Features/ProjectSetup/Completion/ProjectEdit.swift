@@ -172,6 +172,14 @@ struct ProjectEdit {
         }
     }
 
+    /// Adds the profile's rows and waivers of a drafted map.
+    mutating func add(linesOf draft: String) throws {
+        let drafted = try RecoveryMap(text: draft, name: mapFile.fileName)
+        let lines = draft.components(separatedBy: "\n")
+        for row in drafted.rows { append(lines[row.line - 1], toTableWith: "recovery budget") }
+        try waive(drafted.waivers.map(\.section))
+    }
+
     /// Writes the files that have changed, and returns them.
     mutating func save() throws -> [String] {
         for (file, text) in stored where (try? String(contentsOfFile: file, encoding: .utf8)) != text {
