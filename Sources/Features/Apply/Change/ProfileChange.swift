@@ -4,7 +4,7 @@ import ContainerProvider
 package import DrillEngine
 package import DrillLab
 package import DrillManifest
-package import Evidence
+import Evidence
 import Foundation
 package import Judges
 package import Machines
@@ -227,9 +227,14 @@ package struct ProfileChange: Sendable {
         HostFiles.text(profile.profileFiles.hostPath(of: file)) ?? ""
     }
 
-    package func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict
-        .ChangeReport.UnappliedFile]
-    {
+    /// Which of the changed files have taken effect in a lab.
+    struct Reach {
+        /// Nil if the lab's Applications may read any file, so that it is not known which they have used.
+        let applied: [String]?
+        let unapplied: [Verdict.ChangeReport.UnappliedFile]
+    }
+
+    func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> Reach {
         try await after.operatorSide.ansible.fetch(into: .standard(), progress: progress)
         let opened = OpenedFiles()
         // An Application that the change removes has deployed its files until now.
@@ -247,10 +252,15 @@ package struct ProfileChange: Sendable {
             plays: try PlaySource.all(in: sandbox)
         )
         .among(files)
-        let left = try await images.correcting(unapplied, by: replacedImages(in: sandbox))
-        guard let archived else { return left.map(markingIfIdle) }
-        let newTags = try await imagesInUse(in: sandbox).subtracting(usedBefore).map(ImageName.init)
-        return archived.correcting(left, brought: newTags + images.new.map(\.name)).map(markingIfIdle)
+        var left = try await images.correcting(unapplied, by: replacedImages(in: sandbox))
+        if let archived {
+            let newTags = try await imagesInUse(in: sandbox).subtracting(usedBefore).map(ImageName.init)
+            left = archived.correcting(left, brought: newTags + images.new.map(\.name))
+        }
+        let isKnown = after.gitOps == nil || deployed != nil
+        return Reach(
+            applied: isKnown ? Set(files).subtracting(left.map(\.path)).sorted() : nil,
+            unapplied: left.map(markingIfIdle))
     }
 
     private func imagesInUse(in sandbox: Sandbox) async throws -> Set<String> {

@@ -57,10 +57,13 @@ struct ApplyChange: Phase {
 
     private func checkThatChangeApplies(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         try await lab.check("applied", of: change, isAStep: true, &record) { record in
-            let unappliedFiles = try await lab.apply(change, timings: timings, record)
+            let reach = try await lab.apply(change, timings: timings, record)
             // A bad-night variant repeats or reverts the change. Only the ordinary run lists the unapplied files.
             let isOrdinaryRun = record.draft.badNight == nil
-            if isOrdinaryRun { record.change?.notApplied = unappliedFiles }
+            if isOrdinaryRun {
+                record.change?.applied = reach.applied
+                record.change?.notApplied = reach.unapplied
+            }
             return change.summary
         }
         record.change?.workloads?.faults = try? change.faults(in: lab.system.sandbox)
@@ -201,11 +204,11 @@ struct KeepRunning: Phase {
 }
 
 extension CaseContext {
-    /// Applies the change, and returns the changed files that could not take effect in the lab.
+    /// Applies the change, and returns which of the changed files have taken effect in the lab.
     ///
     /// If the lab holds a backup of production, downloads are switched off, so that this data cannot leave the sandbox.
     fileprivate func apply(_ change: ProfileChange, timings: Timings, _ record: CaseRecord) async throws
-        -> [Verdict.ChangeReport.UnappliedFile]
+        -> ProfileChange.Reach
     {
         // Progress lines may quote data that was restored from production, which must stay out of the evidence.
         let isWithheld = record.withholdsOutput

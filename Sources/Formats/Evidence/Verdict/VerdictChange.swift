@@ -126,6 +126,8 @@ extension Verdict {
         /// The entries that were given with `--may-differ`.
         package var mayDiffer: [String] = []
         package var notApplied: [UnappliedFile] = []
+        /// The other changed files; absent before 2.0.0, and if the lab does not know which files it has used.
+        package var applied: [String]?
         /// True if no changed file has taken any effect; otherwise absent.
         package var appliesNothing: Bool?
         /// True if only source has changed, and every image is the same; otherwise absent.

@@ -144,11 +144,14 @@ extension PromotionGate {
         return notes
     }
 
-    /// The profiles whose `Apply` has shown that each image and each chart is as it was, so that no drill could differ.
+    /// The profiles whose `Apply` has shown that their labs are as they were, so that no drill could differ.
     func unchangedProfiles(by checks: [RequiredRun], in classification: Classification) -> Set<String> {
         guard !classification.hasSharedFile else { return [] }
-        return Set(
-            checks.filter { $0.isApply && $0.countedVerdict?.change?.changesNothing == true }.map(\.profile))
+        let unchanged = checks.filter { check in
+            guard check.isApply, let change = check.countedVerdict?.change else { return false }
+            return change.changesNothing == true || change.isOnlyForOtherLabs
+        }
+        return Set(unchanged.map(\.profile))
     }
 
     /// Those of the required drills whose data a release of an app has not touched.

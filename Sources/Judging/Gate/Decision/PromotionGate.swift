@@ -182,7 +182,14 @@ struct PromotionGate: Sendable {
                 checks.append(state(ofCheck: check, in: profile, for: requiringClasses))
             }
         }
-        return checks
+        let shared = checks.sharingAppliedFiles { profile, path in
+            configuration.profiles[profile]?.materials.path(path) ?? path
+        }
+        return shared.map { check in
+            var check = check
+            check.cases = check.cases.map(addingApprovals)
+            return check
+        }
     }
 
     private func isRequired(
@@ -209,7 +216,7 @@ struct PromotionGate: Sendable {
         let cases = isApply ? casesOfApply(in: profile, judgedBy: judgeCase) : [judgeCase(.plain)]
         return RequiredRun(
             profile: profile, drill: check, section: nil, classes: classes,
-            cases: cases.map(addingApprovals))
+            cases: cases)
     }
 
     /// Finds and judges the drills that the classes require, in the order of the map.

@@ -15,6 +15,8 @@ package struct ChangeRecord: Codable, Sendable {
     package var sections: [String: String]?
     /// The changed files that could not take effect in the lab.
     package var notApplied: [Verdict.ChangeReport.UnappliedFile] = []
+    /// The other changed files; nil if the lab does not know which files it has used.
+    package var applied: [String]?
     /// The data that the scheduled jobs save without the change; nil if the jobs have not run.
     package var savedBefore: SavedData?
     /// The data that the scheduled jobs save after the change; nil if the jobs have not run.

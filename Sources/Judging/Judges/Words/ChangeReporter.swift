@@ -53,6 +53,7 @@ struct ChangeReporter {
         var report = Verdict.ChangeReport()
         report.mayDiffer = record.rules?.mayDiffer ?? []
         report.notApplied = change.notApplied
+        report.applied = change.applied
         if change.appliesNothing { report.appliesNothing = true }
         report.planDigests = record.draft.change?.planDigests
         report.changesNothing = change.changesNothing
