@@ -36,6 +36,16 @@ struct FirstValidationTests {
             "\(ended)")
     }
 
+    @Test func `init means the chosen profile, and adds none by mistake`() async throws {
+        let program = try await drafted()
+        for command in [["init", "--profile", "servers"], ["use", "servers"], ["validate"]] {
+            let ended = try await program.run(command)
+            try #require(ended.exit == 0, "\(ended)")
+        }
+        let ended = try await program.run(["init"])
+        #expect(ended.exit == 2 && ended.err.contains("the lab of profile servers is not up"), "\(ended)")
+    }
+
     @Test func `a TODO is to fix only if init will not fill it in`() async throws {
         let program = try await drafted()
         try await expectValid(program)

@@ -42,7 +42,9 @@ struct Init: AsyncParsableCommand {
               $ drillctl init --package https://example.org/drills.deb --sha256 9f86…
             """)
 
-    @Option(help: ArgumentHelp("The new profile's name. (default: sandbox)", valueName: "name")) var profile:
+    @Option(
+        help: ArgumentHelp(
+            "The profile's name. (default: the chosen one, or else sandbox)", valueName: "name")) var profile:
         String?
     @Option(help: ArgumentHelp("Production's inventory: a file or a folder.", valueName: "path"))
     var inventory: String?
@@ -64,6 +66,8 @@ struct Init: AsyncParsableCommand {
             "Only write a Swift test for each drill. Takes the git URL of recovery-drills.", valueName: "url")
     )
     var swiftPackage: String?
+
+    private static let firstName = "sandbox"
 
     private var describesLab: Bool { inventory != nil || runbook != nil || !playbook.isEmpty }
 
@@ -106,7 +110,10 @@ struct Init: AsyncParsableCommand {
 
     /// Writes the profile, and returns the next step.
     private func describe() async throws -> String {
-        let name = try profile ?? (refresh ? Checkout().chosenProfile() : from ?? "sandbox")
+        let existing = (try? Checkout()).flatMap {
+            $0.kind == .repository && !$0.profileNames.isEmpty ? $0 : nil
+        }
+        let name = profile ?? from ?? existing?.chosenProfile() ?? Self.firstName
         let project = try NewProject(named: name, around: FileManager.default.currentDirectoryPath)
         if from == nil, inventory == nil, playbook.isEmpty, !refresh {
             let drafted = try await Interrupt.guarding("the reading of the lab") { [runbook] in
@@ -125,12 +132,17 @@ struct Init: AsyncParsableCommand {
                 return checkout.advice("run", forProfile: name)
             }
         }
+        // A draft is replaced by one of another kind only if the user names it.
+        guard profile != nil || from != nil || refresh || name == Self.firstName else {
+            throw DrillError(
+                "the lab of profile \(name) is not up, so nothing was drafted",
+                next: "run `drillctl up` first; or, to describe a lab, name its profile with --profile")
+        }
         let base = from.flatMap { BuiltInBase.machines[$0] == nil ? nil : $0 }
         let isGitOps =
             from == nil && !describesLab && !refresh && (project.hasApplications || project.hasCharts)
         if try base != nil || (isGitOps && !project.hasInventory()) {
-            let earlier =
-                (try? Checkout()).flatMap { $0.kind == .repository ? $0.chosenProfile() : nil } ?? name
+            let earlier = existing?.chosenProfile() ?? name
             show(
                 try await Interrupt.guarding("the rendering") {
                     try await project.describeApplications(on: base ?? BuiltInBase.oneNode, say: tell)
