@@ -15,9 +15,10 @@ extension ProfileChange {
             areOnlyOfApps(files)
         else { return nil }
         let inputs = ProvisioningInputs(of: after)
-        return files.map {
+        let unapplied = files.map {
             images.explaining(.init($0, because: inputs.includes($0) ? "nothing deploys it" : nil))
         }
+        return archived?.correcting(unapplied, brought: []) ?? unapplied
     }
 
     /// Marks a file that would need no lab if it were the whole change.

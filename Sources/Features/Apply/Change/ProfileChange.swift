@@ -26,6 +26,8 @@ package struct ProfileChange: Sendable {
     private(set) var after: Profile
     /// Why an image could not be built, once ``buildImages(given:progress:)`` has tried that.
     @Indirect private(set) var buildFailure: Objection?
+    /// The images whose changed source no build gets, once that method has looked for them.
+    @Indirect private(set) var archived: ArchivedImages?
     @Indirect private var rollout: Rollout
     /// Whether `provision` must run again, whatever the files are.
     private var provisions = false
@@ -85,6 +87,7 @@ package struct ProfileChange: Sendable {
                 ? .unproven(.check, failure.explanation) : .failed(.check, failure.explanation)
             return
         }
+        archived = try await ArchivedImages(of: after, for: files)
         rollout = Rollout(of: files, in: after, provisions: provisions, hasNewImages: !images.new.isEmpty)
     }
 
@@ -240,7 +243,6 @@ package struct ProfileChange: Sendable {
         // An Application that the change removes has deployed its files until now.
         let deployedBefore = try await before.gitOps?.deployedPaths(
             of: before, in: before.testbed(in: sandbox))
-        let archived = try await ArchivedImages(of: after, for: files)
         let usedBefore = archived == nil ? [] : try await imagesInUse(in: sandbox)
         try await rollout.apply(in: sandbox, downloads: downloads, progress: progress) {
             opened.watch(files, in: "\($0.root.home)/lab")
