@@ -59,7 +59,7 @@ def test_init_needs_no_ansible_runbook_store_or_edit(project):
     assert "skipped: outward, because it opens a tunnel" in project.said
     assert "not applied: iac, because the lab has no provider gitea" in project.said
     assert "repository: https://gitea.acme.test/acme-org/tools is ../tools" in project.said
-    assert len((project.top / MANIFEST).read_text().splitlines()) <= 41
+    assert len(re.findall(r"(?m)^ *[^#\s]", (project.top / MANIFEST).read_text())) <= 30
     assert project.run("git", "diff", "--stat") == ""
     assert project.run(DRILLCTL, "validate") == "sandbox: valid\n"
 
