@@ -9,7 +9,9 @@ extension NewProject {
     ///
     /// - Parameter draft: The map that the profile would have alone.
     func joinOtherProfiles(with draft: String, hasPlays: Bool) throws -> [String] {
-        let (map, policy, rules) = ("RECOVERY_MAP.md", ".gate/policy.yml", ".gate/rules.yml")
+        let map = "RECOVERY_MAP.md"
+        let policy = ".gate/policy.yml"
+        let rules = ".gate/rules.yml"
         func path(_ file: String) -> String { "\(tree.folder)/\(file)" }
         guard let known = try? RecoveryMap(contentsOf: path(map)),
             var edit = try? ProjectEdit(ofProfile: name, manifestFile: path(policy), mapFile: path(map)),
