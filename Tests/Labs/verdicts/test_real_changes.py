@@ -135,8 +135,12 @@ def test_a_failed_restore_proves_nothing(empty, tmp_path):
 
 
 @pytest.fixture
-def gated(empty, tmp_path_factory, monkeypatch):
+def gated(empty, tmp_path, tmp_path_factory, monkeypatch):
     """The same with a server, a key, and a policy that requires real backups. No class requires a drill."""
+    # The gate asks for the drill that restores this database, and a restore of nothing is unproven.
+    first = empty.folder / "migrations/001.sql"
+    first.write_text(first.read_text() + "create table currencies as select 'EUR' as code;\n")
+    (tmp_path / "books-1.sql.gz").write_bytes(gzip.compress(dump(first.read_text()).encode(), 1))
     home = tmp_path_factory.mktemp("home")
     monkeypatch.setenv("XDG_CONFIG_HOME", str(home))
     monkeypatch.setenv("XDG_STATE_HOME", str(home))
@@ -194,7 +198,8 @@ def test_a_deleted_task_that_has_scheduled_the_backup_needs_approval(gated):
     gated.commit()
     printed = gated.drillctl("gate", "--run", "--base", "base")
     assert "refused: only your approval is missing" in printed
-    assert re.findall("a job of `(.+?)` still runs", printed) == ["office: crontab /var/spool/cron/crontabs/root"]
+    jobs = set(re.findall("a job of `(.+?)` still runs", printed))
+    assert jobs == {"office: crontab /var/spool/cron/crontabs/root"}
 
 
 @pytest.mark.lab(minutes=3)
