@@ -62,10 +62,9 @@ import Testing
         verdict.change?.restoringDrills = ["DatabaseDrop": ["pi1: database shop"]]
     }
 
-    /// What the gate prints on both outputs, in their order, without the notices of a busy host.
+    /// What the gate prints on both outputs, in their order.
     private func run(in lab: SplitShop, _ options: String = "--run") async throws -> String {
         try await lab.sh("\(lab.program.path) gate \(options) 2>&1 || true")
-            .replacing(/drillctl: still working .*\n/, with: "")
     }
 
     private func expectText(_ text: String, _ name: String) throws {

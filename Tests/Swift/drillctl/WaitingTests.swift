@@ -11,14 +11,15 @@ struct WaitingTests {
         return try await program.run([])
     }
 
+    /// With its colon, `Program` would remove the line.
     @Test func aSilentCommandSaysThatItStillWorks() async throws {
         let script = """
             "$0" plan-check ~/pipe --zone-name a.test --zone-id \(String(repeating: "a", count: 32)) 2>&1 >~/out |
-                { head -n 1; : >~/pipe; cat >/dev/null; }
+                { head -n 1 | tr -d :; : >~/pipe; cat >/dev/null; }
             cat ~/out
             """
         let ended = try await run(script, in: Program())
-        #expect(ended.out.wholeMatch(of: /drillctl: still working … \d+ s so far\n/) != nil, "\(ended)")
+        #expect(ended.out.wholeMatch(of: /drillctl still working … \d+ s so far\n/) != nil, "\(ended)")
     }
 
     @Test func theFolderOfACommandIsRemovedOnlyOnceItIsKilled() async throws {

@@ -119,10 +119,12 @@ struct Program {
             case .exited(let code): code
             case .signaled(let signal): 128 + signal
             }
-        // The scratch folder's name differs from run to run, so a fixed word replaces it.
-        func plain(_ text: String) -> String { text.replacing(scratch, with: "SCRATCH") }
-        // On a busy host, any command may take long enough to say that it still works.
-        let errors = ended.standardError.replacing(/\w+: still working … \d+ s so far\n/, with: "")
-        return Ending(exit: exit, out: plain(ended.standardOutput), err: plain(errors))
+        // The scratch folder's name differs from run to run. On a busy host, any command may say that it still works,
+        // and a script may join the two outputs.
+        func plain(_ text: String) -> String {
+            text.replacing(scratch, with: "SCRATCH").replacing(
+                /[\w-]+: still working … \d+ s so far\n/, with: "")
+        }
+        return Ending(exit: exit, out: plain(ended.standardOutput), err: plain(ended.standardError))
     }
 }
