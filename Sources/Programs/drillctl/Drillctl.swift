@@ -59,9 +59,10 @@ struct Drillctl: AsyncParsableCommand {
             return print(Overview.helpMessage())
         }
         do {
-            var command = try parseAsRoot()
+            // This comes first, since `--quiet` stops it when it is parsed.
             WaitingNotice.shared.start(as: "drillctl")
             defer { WaitingNotice.shared.stop() }
+            var command = try parseAsRoot()
             _ = TemporaryFolder.leftovers
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()
