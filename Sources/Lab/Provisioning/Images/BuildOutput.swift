@@ -22,7 +22,7 @@ struct BuildOutput {
         // Buildah's own last line repeats the step.
         if let last = lines.first {
             lines[0] = last.replacing(
-                /^Error: (building at STEP ".*": )?(while running runtime: )?/, with: "")
+                /^Error: (building at STEP ".*?": )?(while running runtime: )?/, with: "")
         }
         lines.reverse()
     }
