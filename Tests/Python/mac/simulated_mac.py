@@ -124,6 +124,7 @@ class Mac:
         scripts = self.checkout / "Sources/Mac"
         shutil.copytree(REPOSITORY / "Sources/Mac", scripts)
         shutil.copytree(REPOSITORY / "Scripts/git", self.checkout / "Scripts/git")
+        shutil.copytree(REPOSITORY / "Scripts/mac", self.checkout / "Scripts/mac", symlinks=True)
         if MAC_TOOLS and Path(MAC_TOOLS, "bash").exists():
             for script in scripts / "make.sh", scripts / "drillctl":
                 script.write_text(script.read_text().replace("#!/bin/bash", f"#!{MAC_TOOLS}/bash", 1))
