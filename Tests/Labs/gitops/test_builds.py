@@ -45,6 +45,7 @@ def built(new_folder, world):
     with tarfile.open(world.folder / "busybox.tar") as layer:
         layer.extractall(project.top / "busybox")
     project.write("Dockerfile", BASE)
+    project.write(".gitignore", "dist/\n")
     shell("git init --quiet && git remote add origin https://gitea.acme.test/acme-org/notes", project.top)
     shell(f"XDG_CONFIG_HOME=$PWD/.. {DRILLCTL} init", project.top)
     project.write(
@@ -168,6 +169,7 @@ def test_what_docker_builds_is_built(built, steps):
         ("COPY --chmod=u+x Dockerfile /x", "unproven"),
         ("RUN --mount=type=secret,id=token cat /run/secrets/token", "unproven"),
         ("COPY missing /x", "failed"),
+        ("COPY dist/ /x", "unproven"),
         ("RUN --mount=source=missing,target=/x true", "failed"),
     ],
 )

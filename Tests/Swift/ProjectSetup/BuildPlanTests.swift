@@ -15,7 +15,7 @@ struct BuildPlanTests {
     private func failure(_ dockerfile: String, output: String) -> BuildFailure {
         BuildFailure(
             of: "shop", file: "Dockerfile", output: BuildOutput(output, of: plan(dockerfile)), log: "",
-            missed: [])
+            missed: [], gitIgnores: { _ in false })
     }
 
     @Test(arguments: 0..<40)

@@ -12,11 +12,17 @@ package struct BuildFailure: Error, Explained, CustomStringConvertible {
     /// - Parameters:
     ///   - log: The file that has all of the output.
     ///   - missed: The downloads that the failed step may have needed.
-    init(of name: String, file: String, output: BuildOutput, log: String, missed: [MissedDownload]) {
+    ///   - gitIgnores: Whether git ignores a path of the build's context.
+    init(
+        of name: String, file: String, output: BuildOutput, log: String, missed: [MissedDownload],
+        gitIgnores: (String) -> Bool
+    ) {
         let place = file + (output.step.map { ":\($0.line)" } ?? "")
         let what = output.step.map { "`\($0.summary)` fails" } ?? "it cannot be built"
         let said = output.lines.suffix(Self.quotedLines + 1)
-        let remedy = missed.isEmpty ? Self.remedy(for: output) : "Let the build reach that host"
+        let remedy =
+            missed.isEmpty
+            ? Self.remedy(for: output, gitIgnores: gitIgnores) : "Let the build reach that host"
         sourceMayBeRight = remedy != nil
         // A long reason loses its last facts, and Buildah's error about a host must not push out the advice on that host.
         explanation = Explanation(
@@ -29,7 +35,7 @@ package struct BuildFailure: Error, Explained, CustomStringConvertible {
     package var description: String { explanation.sentence }
 
     /// What to do about a failure that the source may not have caused; nil if any builder would fail.
-    private static func remedy(for output: BuildOutput) -> String? {
+    private static func remedy(for output: BuildOutput, gitIgnores: (String) -> Bool) -> String? {
         let text = output.lines.suffix(200).joined(separator: "\n")
         let archive = "build the image yourself, and give it as an archive"
         if text.contains(/(?i)too ?many ?requests|rate limit exceeded|(error|status|code|http\S*):? E?429\b/)
@@ -44,6 +50,12 @@ package struct BuildFailure: Error, Explained, CustomStringConvertible {
         }
         if text.contains(/(?i)not a git repository|dubious ownership/) {
             return "The sandbox has only a stand-in for `.git`. If that is the cause, \(archive)"
+        }
+        if let missing = output.lines.last?.firstMatch(of: /stat: "\/*([^"]+)": no such file/)?.1,
+            gitIgnores(String(missing))
+        {
+            return
+                "Git ignores \(missing), so the build does not get it. If your CI makes it first, \(archive)"
         }
         // Buildah lacks more than a list could name, so its own error counts only where Docker is known to agree.
         let isCertain = output.lines.last?.contains(

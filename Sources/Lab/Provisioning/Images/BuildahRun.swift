@@ -19,12 +19,14 @@ struct BuildahRun {
         let missed: [MissedDownload]
     }
 
-    private let entry: ProfileManifest.ImageEntry
+    private let source: ImageSource
     private let plan: BuildPlan
     private let site: Site
     private let spec: Spec
     /// The file that lists the hosts without which a build of this image has succeeded.
     private let spareHostsFile: String
+
+    private var entry: ProfileManifest.ImageEntry { source.entry }
 
     private static let longestBuild = Duration.seconds(2 * 3600)
 
@@ -35,14 +37,14 @@ struct BuildahRun {
         of source: ImageSource, plan: BuildPlan, seeing shown: [String: String], layers: GrowingEntry,
         at site: Site, into folder: String
     ) {
-        entry = source.entry
+        self.source = source
         self.plan = plan
         self.site = site
         spec = Spec(
             root: "\(site.folder)/root", shown: shown, layers: layers.folder,
             scratch: "\(site.folder)/scratch",
             archive: "\(folder)/\(OwnImage.archiveFile)", log: "\(layers.path)/build.log",
-            name: OwnImage.nameInArchive(for: entry.name), target: entry.target ?? "",
+            name: OwnImage.nameInArchive(for: source.entry.name), target: source.entry.target ?? "",
             options: source.options(below: "/source"))
         spareHostsFile = "\(layers.path)/spare-hosts"
     }
@@ -68,7 +70,7 @@ struct BuildahRun {
         guard outcome.succeeded else {
             return BuildFailure(
                 of: "\(entry.name)", file: entry.file, output: outcome.output, log: spec.log,
-                missed: suspects(in: outcome))
+                missed: suspects(in: outcome), gitIgnores: source.gitIgnores)
         }
         let refused = outcome.missed.filter(\.isRefused).map(\.host)
         try HostFiles.write(spare.union(refused).sorted().joined(separator: "\n"), to: spareHostsFile)

@@ -45,6 +45,13 @@ package struct ImageSource: Sendable {
             || path.isInside(entry.context) && isOfSameRepository && !path.lies(in: ofDrills)
     }
 
+    /// Whether git ignores a path of the build's context, which need not exist.
+    func gitIgnores(_ inContext: String) -> Bool {
+        let path = entry.context.isEmpty ? inContext : "\(entry.context)/\(inContext)"
+        guard let clone = files.clone(having: path) else { return files.tree?.ignores(path) == true }
+        return clone.ownPath(of: path).map(clone.tree.ignores) == true
+    }
+
     /// Whether a file only says how the image is built.
     package func isRecipe(_ path: String) -> Bool { path == entry.file || ignoreFiles.contains(path) }
 
