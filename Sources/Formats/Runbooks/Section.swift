@@ -16,6 +16,8 @@ package struct Section: Sendable, Hashable {
     ///
     /// The settings that affect these lines follow in a comment, so that a verdict is bound to those too.
     package let source: String
+    /// The same for a person to read, without that comment.
+    package var text: String { source.replacing(/\n<!-- settings:\n(?s:.*?)\n-->\n/, with: "") }
     /// The steps in the order of their lines, those of nested headings included.
     package let steps: [Step]
     /// The sections of the headings directly nested in this one.

@@ -108,7 +108,7 @@ private struct Broken: Sendable {
         if isBlind {
             answer("Something is broken. The runbook is \(plan.section.file).\n")
         } else {
-            answer("\n\(plan.section.source)\n")
+            answer("\n\(plan.section.text)\n")
         }
         answer("your laptop: \(CommandLine.arguments[0]) shell --sandbox \(sandbox.id)")
         answer("secrets:     \(sandbox.safe)")
