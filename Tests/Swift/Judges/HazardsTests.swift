@@ -187,6 +187,14 @@ struct HazardsTests {
         #expect(found == ["claim shop/data", "PodDisruptionBudget shop/app"])
     }
 
+    @Test func `an app and its helper may share only a volume that keeps them on one node`() {
+        let helper = Objects.User(kind: .deployment, name: "shop/agent", writers: [0])
+        func labels(_ after: Objects) -> [String] { newLabels(Objects(), after, isBuiltIn: false) }
+        #expect(labels(Self.claim("local-path", of: Self.deployment(), helper)) == [])
+        #expect(labels(Self.claim("longhorn", of: Self.deployment(), helper)) == ["claim shop/data"])
+        #expect(labels(Self.claim("local-path", of: Self.deployment(replicas: 2))) == ["claim shop/data"])
+    }
+
     @Test func `a hazard of the base is kept, and marked`() {
         let all = Hazards(of: Self.balancers(80), since: Self.balancers(80)).all
         #expect(all.map(\.key) == ["ServiceLB"] && all.map(\.isInBase) == [true])

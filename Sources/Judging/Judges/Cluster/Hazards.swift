@@ -176,13 +176,22 @@ extension ClusterObjects {
         return (.allowExternalNameServices, "leads to \(name), which is an ExternalName")
     }
 
+    /// The scheduler keeps all pods of such a claim on the node that has its volume.
+    private func isOnOneNode(_ claim: Claim) -> Bool {
+        let provisioner = classes[storageClass(of: claim)]?.provisioner
+        return [Provisioner.localPath.rawValue, "kubernetes.io/no-provisioner"].contains(provisioner)
+    }
+
+    /// Different workloads may share a node's own volume, as an app and its helper do.
     private var secondWriters: [Hazard] {
         claims.filter { !$0.isShared }.compactMap { claim in
             let writers = claim.users.filter {
                 [.deployment, .statefulSet, .daemonSet].contains($0.kind) && !$0.writers.isEmpty
             }
             let count = writers.map(\.replicas).reduce(0, +)
-            guard count > 1 else { return nil }
+            guard isOnOneNode(claim) ? writers.contains(where: { $0.replicas > 1 }) : count > 1 else {
+                return nil
+            }
             let names = writers.map(\.name).joined(separator: " and ")
             return Hazard(
                 key: "writers of \(claim.name)", label: "claim \(claim.name)",
