@@ -4,6 +4,8 @@ set -euo pipefail
 
 mkdir -p "$1"
 cd "$1"
+# Longhorn marks each of its disks with this file.
+echo '{}' >../../longhorn-disk.cfg
 size=$((2 << 30)) parent='' number=0
 
 # image FILE MEBIBYTE USER_CREATED TEXT: adds an image to the chain, with data at that offset.
