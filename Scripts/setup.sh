@@ -2,6 +2,7 @@
 # setup.sh [OPTION...]: installs the Debian packages that the chosen profile needs on its provider. It says beforehand what
 # it will install, and prints nothing if nothing is missing.
 #   --check           installs nothing, and exits 1 if something is missing
+#   --list            only prints the names of the packages
 #   --browser         adds Chromium (300 MB), in which `make report-check` opens a report
 #   --dist            adds what builds a Debian package
 #   --downloads       adds squid and HAProxy, for a manifest with `downloads`, and keeps their services off
@@ -17,7 +18,7 @@ PATH=$PATH:/usr/sbin:/sbin
 say() { printf 'setup: %s\n' "$*" >&2; }
 die() { printf 'setup: error: %s\n' "$*" >&2; exit 1; }
 
-check='' browser='' tests='' quick_tests='' downloads='' runs_labs=yes
+check='' list='' browser='' tests='' quick_tests='' downloads='' runs_labs=yes
 dist='' is_installed='' provider='' manifest=''
 for option in "$@"; do
     case $option in
@@ -25,13 +26,14 @@ for option in "$@"; do
         --provider=*) provider=${option#*=} ;;
         --manifest=*) manifest=${option#*=} ;;
         --check) check=yes ;;
+        --list) list=yes ;;
         --browser) browser=yes ;;
         --dist) dist=yes ;;
         --tests) tests=yes ;;
         --quick-tests) quick_tests=yes runs_labs='' ;;
         --no-lab) runs_labs='' ;;
         --downloads) downloads=yes ;;
-        *) die "usage: setup.sh [--check] [--browser] [--dist] [--tests] [--quick-tests] [--downloads] [--no-lab]" ;;
+        *) die "usage: setup.sh [--check] [--list] [--browser] [--dist] [--tests] [--quick-tests] [--downloads] [--no-lab]" ;;
     esac
 done
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -105,6 +107,7 @@ wanted=(
 has_mysql() { [[ $(dpkg-query --show --showformat='=${db:Status-Status}' 'mysql-*-core*' 2>/dev/null) == *=installed* ]]; }
 [ -z "$tests" ] || has_mysql || wanted+=(mariadb-server-core mariadb-client)
 [ -z "$tests$downloads" ] || wanted+=(squid haproxy)
+[ -z "$list" ] || { printf '%s\n' "${wanted[@]}"; exit; }
 # Each of these packages starts a service for the whole host. Drills and tests start their own, so those are kept off.
 declare -A service_of=([squid]=squid [haproxy]=haproxy [etcd-server]=etcd [qemu-guest-agent]=qemu-guest-agent [prometheus]=prometheus)
 
