@@ -32,7 +32,7 @@ TRANSIENT = re.compile(
     r"user@|user-runtime-dir@|systemd-(?!networkd\.|resolved\.)|packagekit\.|polkit\.|.*getty|drill-reads\."
 )
 # What a boot starts. The second folder has the scripts of init.d.
-WANTED = ("/etc/systemd/system/*.wants/*.service", "/run/systemd/generator.late/*.wants/*.service")
+WANTED = ("/etc/systemd/system/*.wants/*", "/run/systemd/generator.late/*.wants/*")
 PROPERTIES = (
     "Id,ActiveState,SubState,Result,Job,Type,RemainAfterExit,UnitFileState,SourcePath,TriggeredBy,ExecMainCode,"
     "ConditionResult,MemoryMax,MemoryHigh,MemoryLimit"
@@ -93,11 +93,26 @@ class Place:
         if not self.has_systemd:
             return []
         wanted = ",".join([PROPERTIES, *(f"{name}TimestampMonotonic" for name in MOMENTS)])
-        links = {os.path.basename(link) for pattern in WANTED for link in glob.glob(pattern)}
-        enabled = sorted(name for name in links if not name.endswith("@.service"))
-        blocks = self.ask("systemctl", "show", f"--property={wanted}", "--", "*.service", *enabled).split("\n\n")
+        return self.show(wanted, "*.service", *(name for name in started_at_boot() if name.endswith(".service")))
+
+    def show(self, properties: str, *names: str) -> list[Unit]:
+        blocks = self.ask("systemctl", "show", f"--property={properties}", "--", *names).split("\n\n")
         units = (dict(line.split("=", 1) for line in block.splitlines()) for block in blocks if block)
-        return list({unit["Id"]: unit for unit in units}.values())
+        return list({unit["Id"]: unit for unit in units if "Id" in unit}.values())
+
+    def refusals(self) -> dict[str, str]:
+        """What systemd says against each unit of any type that the next boot could not start.
+
+        A unit that runs keeps its old settings until systemd reads its files again, so those are checked too.
+        """
+        found = {}
+        for unit in self.show("Id,LoadState,ActiveState,NeedDaemonReload", *started_at_boot()):
+            is_outdated = unit["ActiveState"] == "active" and unit["NeedDaemonReload"] == "yes"
+            if (is_outdated and unit["LoadState"] == "loaded") or unit["LoadState"] in ("bad-setting", "error"):
+                answer = self.run("systemd-analyze", "verify", "--man=no", "--", unit["Id"], errors=True)
+                if answer.returncode:
+                    found[unit["Id"]] = "; ".join(answer.stdout.splitlines()[-3:])
+        return found
 
     def open_sockets(self) -> set[str]:
         listed = self.ask("systemctl", "list-units", "--type=socket", "--state=active", "--plain", "--no-legend")
@@ -132,6 +147,11 @@ class Place:
     def pods(self) -> list[Json]:
         listed = self.ask(*self.kubectl, "get", "--raw=/api/v1/pods") if self.kubectl else ""
         return list(json.loads(listed)["items"]) if listed else []
+
+
+def started_at_boot() -> list[str]:
+    links = {os.path.basename(link) for pattern in WANTED for link in glob.glob(pattern)}
+    return sorted(name for name in links if "@." not in name)
 
 
 def moment(stamp: str | None) -> float:
@@ -252,6 +272,7 @@ def unit_states(place: Place, since: float, only_deaths: bool) -> Iterator[Json]
         return
     servers, now = set() if only_deaths else place.servers(), time.monotonic()
     began, sockets = now - (time.time() - since), place.open_sockets()
+    refusals = {} if only_deaths else place.refusals()
     for unit in place.units():
         if TRANSIENT.match(unit["Id"]) and unit["Id"] not in deaths:
             continue
@@ -275,7 +296,14 @@ def unit_states(place: Place, since: float, only_deaths: bool) -> Iterator[Json]
             "isServer": unit["Id"] in servers,
             "wasStarted": start > 0 and start >= began,
         }
-        yield found | {"status": None if is_job(unit) else status}
+        if state == "unstarted" and status["isEnabled"]:
+            said = place.ask("journalctl", "--boot", "--lines=1", "--output=cat", f"UNIT={unit['Id']}")
+            status["error"] = said.strip() or None
+        yield found | {"status": None if is_job(unit) or unit["Id"] in refusals else status}
+    for name, error in refusals.items():
+        status = {"label": f"{place.name}: unit {name}", "state": "refused", "error": error, "isEnabled": True}
+        status |= dict.fromkeys(["isServer", "wasStarted"], False)
+        yield service(f"the file of {name} on {place.name}", None, False, None, None) | {"status": status}
 
 
 def container_states(place: Place, since: float) -> Iterator[Json]:

@@ -41,7 +41,15 @@ def indexer(options):
     return [("files/usr/local/bin/notes-index", None, INDEXER), *unit("notes-index", settings, options)]
 
 
+def schedule(calendar):
+    """Edits a timer, and does not tell systemd."""
+    timer = "/etc/systemd/system/notes-count.timer"
+    return tasks(f"lineinfile: {{path: {timer}, regexp: ^OnCalendar, line: 'OnCalendar={calendar}'}}")
+
+
 CHANGES = {
+    "timer-typo": schedule("Mon..Sun*-*-* 03:30"),
+    "new-schedule": schedule("Mon..Sun *-*-* 03:30"),
     # A new unit, the daemon of an old script and that of a new one. None of them has a probe.
     "three-die": [
         *indexer("state: started"),

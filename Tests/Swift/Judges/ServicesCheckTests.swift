@@ -36,6 +36,7 @@ struct ServicesCheckTests {
             (worker(.died, enabled: false), worker(.died, started: true), "has died"),
             (worker(.runs), worker(.stopped), "is enabled, but no longer runs"),
             (worker(.runs), worker(.skipped), "does not start"),
+            (worker(.runs), worker(.refused), "is enabled, but systemd cannot start it"),
             (worker(.runs, server: true), worker(.ended, started: true), "has ended, and no longer listens"),
         ] as [(ServiceStatus?, ServiceStatus, String)])
     func `a service that is down fails the change`(
@@ -53,7 +54,7 @@ struct ServicesCheckTests {
             (worker(.runs), nil), (worker(.runs), worker(.stopped, enabled: false)),
             (worker(.runs), worker(.died, enabled: false)), (worker(.runs), worker(.ended)),
             (worker(.runs), worker(.idle)), (worker(.died), worker(.died)),
-            (worker(.starting), worker(.died)),
+            (worker(.starting), worker(.died)), (worker(.refused), worker(.refused)),
             (worker(.skipped), worker(.skipped)), (nil, worker(.ended, started: true)),
         ] as [(ServiceStatus?, ServiceStatus?)])
     func `a service may be retired, end well, or be as broken as before`(

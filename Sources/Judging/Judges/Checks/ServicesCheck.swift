@@ -55,6 +55,7 @@ private struct DownService: CaseFinding {
         case stopped = "is enabled, but no longer runs"
         case unstarted = "is enabled, but was not started"
         case skipped = "does not start, since a condition of it is not met"
+        case refused = "is enabled, but systemd cannot start it"
         case closedItsPort = "has ended, and no longer listens on its port"
         case ended = "ran before, and has ended with status 0"
     }
@@ -96,6 +97,7 @@ private struct DownService: CaseFinding {
         case .stopped: return mustRun ? .stopped : nil
         case .unstarted: return mustRun ? .unstarted : nil
         case .skipped: return mustRun ? .skipped : nil
+        case .refused: return before?.state == .refused ? nil : .refused
         case .died:
             let isRetired = before?.isEnabled == true && !now.isEnabled && !now.wasStarted
             // One that was still starting may fail at each boot.

@@ -14,6 +14,8 @@ package struct ServiceStatus: Codable, Sendable, Equatable {
         case unstarted
         /// systemd has not started it, because one of its conditions is not met.
         case skipped
+        /// systemd cannot start it from its present files, although it may still run.
+        case refused
         /// It is started only when it is needed, as by a socket.
         case idle
     }
@@ -27,7 +29,7 @@ package struct ServiceStatus: Codable, Sendable, Equatable {
     package var isServer = false
     /// Whether it was started since the fault, the change or the reboot.
     package var wasStarted = false
-    /// The line of its output that says why it has died.
+    /// The line of its output that says why it has died, or what systemd says of a unit that does not start.
     package var error: String?
 
     package var isContainer: Bool { label.contains(": container ") }

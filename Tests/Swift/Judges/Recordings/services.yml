@@ -10,3 +10,7 @@ services-retired: {lab: services, change: retired, result: passed}
 services-untried: {lab: services, change: untried, result: failed, says: ["cron ignores /etc/cron.d/second.stamp"]}
 services-two-errors:
   {lab: services, change: two-errors, result: failed, says: ["could not read words.list: No such file or directory"]}
+services-timer-typo:
+  {lab: services, change: timer-typo, result: failed,
+   begins: ["notes-count.timer is enabled, but systemd cannot start it"], says: ["Mon..Sun*-*-* 03:30"]}
+services-new-schedule: {lab: services, change: new-schedule, result: passed}
