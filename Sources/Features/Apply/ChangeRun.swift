@@ -183,9 +183,10 @@ struct ChangeRun: Sendable {
         guard variant != .appliedTwice else { return }
 
         let answers = answersAfterRestore ?? base.specification
+        try await runner.run(planned.refresh, on: changedLab)
         try await run(Ask(base: answers, isEarly: true), RunJobs(jobs: jobs))
         try await runner.run(planned.restart, on: changedLab)
-        try await run(CheckAgain(change: change), Ask(base: answers))
+        try await run(CheckAgain(change: change), Ask(base: answers), WatchRestartedPods(change: change))
         guard await runner.record.change?.appliesNothing != true else { return }
         // The base would have to be visited after the restore, where that could delete what the change must keep.
         guard restore == nil else {

@@ -54,14 +54,19 @@ def name_of(one: Json) -> str:
     return f"{one['metadata']['namespace']}/{one['metadata']['name']}"
 
 
-def secrets_in(value: Any) -> Iterator[str]:
-    """The Secrets that a variable or a volume names."""
+def names_in(value: Any, kind: str) -> Iterator[str]:
+    """The objects of the kind `secret` or `configMap` that a variable or a volume names."""
     if isinstance(value, dict):
-        for key in value.keys() & {"secretKeyRef", "secretRef", "secret"}:
-            yield value[key].get("secretName") or value[key].get("name")
+        for key in value.keys() & {f"{kind}KeyRef", f"{kind}Ref", kind}:
+            if isinstance(value[key], dict):
+                yield value[key].get("secretName") or value[key].get("name")
         value = list(value.values())
     for inner in value if isinstance(value, list) else ():
-        yield from secrets_in(inner)
+        yield from names_in(inner, kind)
+
+
+def secrets_in(value: Any) -> Iterator[str]:
+    return names_in(value, "secret")
 
 
 def secret_readings(pod: Json) -> dict[str, bool]:
@@ -199,6 +204,20 @@ def restart_of(workload: Json, pods: list[Json]) -> list[list[str]]:
     return [[inside, "rollout", "restart", name], [inside, "rollout", "status", name]]
 
 
+def restart(workload: Json, pods: list[Json]) -> Json:
+    spec, namespace = workload["spec"], workload["metadata"]["namespace"]
+    kinds = {"configMap": "ConfigMap", "secret": "Secret"}
+    reads = {f"{kinds[key]} {namespace}/{name}" for key in kinds for name in names_in(spec["template"]["spec"], key)}
+    is_replaceable = workload["kind"] == "Deployment" and not spec.get("paused")
+    own = [pod for pod in pods if is_replaceable and workload_of(pod) == name_of(workload)]
+    return {
+        "name": name_of(workload),
+        "steps": restart_of(workload, pods),
+        "reads": sorted(reads),
+        "replaceable": [status["containerID"] for _, _, status in running(own)],
+    }
+
+
 def reading(kubectl: list[str], objects: dict[str, list[Json]]) -> Json:
     leases = objects["VaultDynamicSecret"] + objects["VaultPKISecret"]
     owners = objects["Deployment"] + objects["StatefulSet"] + objects["DaemonSet"]
@@ -215,7 +234,7 @@ def reading(kubectl: list[str], objects: dict[str, list[Json]]) -> Json:
     return {
         "kubectl": kubectl,
         "workloads": workloads,
-        "restarts": [{"name": name_of(one), "steps": restart_of(one, objects["Pod"])} for one in owners],
+        "restarts": [restart(one, objects["Pod"]) for one in owners],
         "containers": [status["containerID"] for _, _, status in containers],
         "probes": [probe for one in containers for probe in probes(kubectl, *one)],
     }

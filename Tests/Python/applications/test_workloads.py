@@ -40,6 +40,13 @@ def test_a_lease_needs_its_own_workload_as_a_target(container, is_read_once):
     assert leases(workload, ("Deployment", "shop")) == []
 
 
+def test_a_workload_names_the_settings_that_it_reads():
+    volumes = [{"name": "rules", "projected": {"sources": [{"configMap": {"name": "rules"}}]}}]
+    container = VARIABLE | {"envFrom": [{"configMapRef": {"name": "options"}}]}
+    found = workloads.restart(deployment(container, volumes=volumes), [])
+    assert found["reads"] == ["ConfigMap shop/options", "ConfigMap shop/rules", "Secret shop/login"]
+
+
 def test_a_lease_that_is_not_used_does_not_count():
     assert leases(deployment({"env": [{"name": "secret", "value": "login"}]})) == []
 

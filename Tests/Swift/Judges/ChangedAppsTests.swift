@@ -121,6 +121,22 @@ struct ChangedAppsTests {
         #expect(found.deployments == ["shop/shop"] && found.unaffectedJobs(in: base).map(\.name) == leftOut)
     }
 
+    @Test func `a migration that takes a right away needs the reboot`() async throws {
+        let grant: LabSurvey.State = "grants SELECT to pooler"
+        func orders(_ edit: @escaping (inout [LabSurvey.State]) -> Void) -> (inout LabSurvey) -> Void {
+            { survey in
+                for index in survey.items.indices where survey.items[index].name == "orders" {
+                    edit(&survey.items[index].states)
+                }
+            }
+        }
+        let (name, users) = ("release-ok-column", ["Deployment shop/shop"])
+        #expect(try await apps(of: name, users: users, after: orders { $0.append(grant) }) != nil)
+        let revoked = try await apps(
+            of: name, users: users, inBoth: orders { $0.append(grant) }, after: orders { $0.removeLast() })
+        #expect(revoked == nil)
+    }
+
     @Test func `a survey with a gap leaves nothing out`() async throws {
         #expect(try await apps(after: { $0.unread.append(.timeout(of: "units", in: "pi1")) }) == nil)
     }

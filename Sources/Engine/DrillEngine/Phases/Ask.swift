@@ -32,10 +32,10 @@ package struct Ask: Phase {
     package var explainsFailure: Bool { !isEarly }
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        // A survey begins only when the lab is healthy, so the lab has been healthy since the last one began.
         let system = lab.system
-        guard let healthySince = record.survey?.lastReadingBegan
-        else { return }
+        guard let surveyed = record.survey?.lastReadingBegan else { return }
+        // A survey begins only when the lab is healthy. It has been so since then, unless we have restarted something.
+        let healthySince = max(surveyed, record.change?.lastRestart?.upperBound ?? 0)
         if mayDisturbLaterSurvey { return }
         // The requests are sent at most once before a reboot, and once after it.
         let isAfterBoot = record.hasRestarted

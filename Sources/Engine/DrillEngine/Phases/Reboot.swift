@@ -1,10 +1,12 @@
+import Basics
 import Boundary
 package import DrillLab
 import DrillManifest
 package import Evidence
 package import Judges
+import Provisioning
 
-/// Reboots the machines and checks the lab again, unless the recovery or the change has altered nothing but data.
+/// Reboots the machines and checks the lab again, unless a recovery has altered nothing but data.
 package struct Reboot: Phase {
     package let cause = Verdict.Cause.restart
     /// How long the lab's services may take to start after the boot.
@@ -25,7 +27,8 @@ package struct Reboot: Phase {
         let skipped = "The machines were not restarted after \(record.subject)"
         if let reason = rules.skipRestart { return record.draft.note("\(skipped): \(reason)") }
         let secretsReason = lab.secretStore.hasChanged() ? "the files in /safe have changed" : nil
-        guard let reason = record.survey?.reasonToRestart ?? secretsReason else {
+        let changeReason = record.change == nil ? nil : "a program may still use what it has opened before"
+        guard let reason = record.survey?.reasonToRestart ?? secretsReason ?? changeReason else {
             return record.draft.note(
                 "\(skipped), since only the data of their servers and volumes has changed.")
         }
@@ -36,6 +39,7 @@ package struct Reboot: Phase {
         let began = lab.now
         try await check(system, in: lab, &record) { record in
             record.rebooted = try await system.restart()
+            record.change?.lastRestart = began...lab.now
         }
         // The survey has waited for the services that start late.
         try await namingBoot(in: &record) { try await lab.recordServices(afterBootAt: began, in: &$0) }
@@ -58,6 +62,20 @@ package struct Reboot: Phase {
             try await lab.run([ReadBack(occasion: .booted)], filling: &record)
             try await failCaseOnError(in: lab, record) { try await LedgerClients.write(to: system) }
             try await Survey(settling: timeout).run(in: lab, &record)
+        }
+    }
+
+    /// Watches the pods that a restart has started, until each has run for 30 s.
+    package func watchPods(since moment: Double, in lab: CaseContext, _ record: inout CaseRecord) async throws
+    {
+        let watch = WatchCrashes(watchesNew: true, scope: .pods).makeWatch(since: moment, in: lab, record)
+        try await namingBoot(in: &record) { record in
+            try await failCaseOnError(in: lab, record) {
+                let outcome = try await watch.run()
+                let dead = (outcome.dying + outcome.down).map(\.withLastDeath)
+                guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
+                if outcome.didWait { _ = try await lab.system.becomesHealthy(within: timeout) }
+            }
         }
     }
 
@@ -84,7 +102,10 @@ package struct Reboot: Phase {
             let isAppliedChange = record.change != nil
             if isAppliedChange, !namesFailedUnits {
                 // The error may not say which services the change has broken, so look them up for the reason.
-                let diagnosis = await lab.failure(error, isOfAStep: false, since: began, in: record)
+                // If none has died, a failed step of `afterBoot` broke first, and the pods only wait for that step.
+                let broken = await lab.brokenServices(since: began, ignoring: record.crashes.restless)
+                let isOfAStep = error is DrillError && !broken.contains(where: \.hasDied)
+                let diagnosis = await lab.failure(error, isOfAStep: isOfAStep, since: began, in: record)
                 throw Objection.failed(.health, Explanation(diagnosis.facts), after: diagnosis.wait)
             }
             let expiredWait = error.isExpiredWait ? lab.wait(since: began) : nil

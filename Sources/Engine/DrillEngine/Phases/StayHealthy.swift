@@ -26,9 +26,8 @@ package struct WatchCrashes: Phase {
     }
 
     package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        let system = lab.system
         guard let injected = record.injected else { return }
-        let outcome = try await makeWatch(of: system, since: injected, in: lab, record).run()
+        let outcome = try await makeWatch(since: injected, in: lab, record).run()
         let namesCrashingBefore = record.crashes.restless
         let newlyCrashing = outcome.dying.filter { service in !namesCrashingBefore.contains(service.name) }
         let stillCrashing = outcome.dying.filter { service in namesCrashingBefore.contains(service.name) }
@@ -41,9 +40,8 @@ package struct WatchCrashes: Phase {
         record.survey?.services?.after = statuses
     }
 
-    private func makeWatch(
-        of system: any RunningLab, since injected: Double, in lab: CaseContext, _ record: CaseRecord
-    ) -> CrashWatch {
+    func makeWatch(since injected: Double, in lab: CaseContext, _ record: CaseRecord) -> CrashWatch {
+        let system = lab.system
         let mustHideLabOutput = record.withholdsOutput
         let isAfterChange = watchesNew
         // A change is not to blame for a service that was already crashing before it.

@@ -23,6 +23,12 @@ package struct WorkloadReading: Decodable, Sendable {
         let name: String
         /// The arguments of each `kubectl`; all but the first only wait.
         let steps: [[String]]
+        /// The ConfigMaps and Secrets that its pods use, such as `ConfigMap tools/traefik`.
+        let reads: [String]
+        /// The ids of the containers that can be replaced at any time, as those of a Deployment can.
+        ///
+        /// The pod of a StatefulSet may need a step of `afterBoot`, as Vault does.
+        let replaceable: [String]
     }
 
     let workloads: [Workload]
@@ -34,4 +40,11 @@ package struct WorkloadReading: Decodable, Sendable {
     package let kubectl: [String]
     /// The machine on which it was read; nil for the operator's side.
     package var place: String?
+
+    /// The workloads that use some of these settings, and still have one of the `old` containers.
+    func readers(of settings: [String], among old: Set<String>) -> [Restart] {
+        restarts.filter {
+            $0.reads.contains(where: settings.contains) && !old.isDisjoint(with: $0.replaceable)
+        }
+    }
 }

@@ -60,6 +60,8 @@ package struct ChangeRecord: Codable, Sendable {
     private var apps: ChangedApps?
     /// The workloads that have got new pods, in place of a reboot.
     package var renewed: [String]?
+    /// From the start of the last reboot or replacement of pods, until the lab was healthy again.
+    package var lastRestart: ClosedRange<Double>?
 
     /// The jobs that did not have to run again.
     package var unaffectedJobs: [SavedData.Job] { plan.skippedJobs(among: savedBefore) }

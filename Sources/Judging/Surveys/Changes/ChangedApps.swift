@@ -18,8 +18,8 @@ package struct ChangedApps: Codable, Sendable, Equatable {
         var namespaces: Set<String> = []
         var deployments: Set<String> = []
         let all = effects.withoutNewTags(of: usersOfImages)
-        hasMigrated = all.contains(where: \.isOfMigration) ? true : nil
-        for effect in all where !effect.isOfMigration {
+        hasMigrated = all.contains(where: effects.isOfMigration) ? true : nil
+        for effect in all where !effects.isOfMigration(effect) {
             guard effect.kind != .removed, let object = NamespacedObject(effect.item),
                 cluster.isOfAnApp(object.namespace), let affected = cluster.deployments(affectedBy: object)
             else { return nil }
@@ -62,10 +62,6 @@ package struct ChangedApps: Codable, Sendable, Equatable {
         }
         return jobs
     }
-}
-
-extension Effect {
-    fileprivate var isOfMigration: Bool { kind != .removed && item.within.hasPrefix("database ") }
 }
 
 extension SavedData {
