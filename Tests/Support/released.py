@@ -10,7 +10,7 @@ RELEASED = Path(__file__).parents[1] / "Released"
 WITH_EVIDENCE = sorted(bundle.stem for bundle in RELEASED.glob("*.bundle"))
 PROJECTS = ["shop", *WITH_EVIDENCE]
 #: Verdicts and waivers expire, so whatever looks at them runs on the day after the newest of these projects.
-NEXT_DAY = "faketime --exclude-monotonic 2027-01-06"
+NEXT_DAY = "faketime --exclude-monotonic 2027-01-10"
 
 
 class Shop:
