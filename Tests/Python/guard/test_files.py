@@ -28,3 +28,36 @@ def test_reading_it_and_writing_beside_it(laptop):
     tasks = ["copy: {src: ~/.org/keys.json, dest: ~/.org/copy.json}", "stat: {path: ~/.org/keys.json}"]
     laptop.play(*tasks, keywords=KEYWORDS, files=FILES).passed()
     assert (laptop.home / ".org/copy.json").read_text() == "the only key"
+
+
+VAULT_KEYS = {
+    ".org/cluster-keys.json": "encrypted, and so known only by its name",
+    "secrets/vault/init.json": '{"unseal_keys_b64": [\n  "c2hhcmU="], "root_token": "root"}',
+    "unseal.txt": "Unseal Key 1: c2hhcmU=\n",
+}
+
+
+@pytest.mark.parametrize(
+    "task",
+    [
+        "copy: {content: new, dest: ~/.org/cluster-keys.json}",
+        "shell: cd ~/.org && echo new >cluster-keys.json",
+        "shell: rm ~/.org/*.json",
+        "file: {path: ~/.org, state: absent}",
+        "copy: {content: new, dest: ~/secrets/vault/init.json}",
+        "shell: echo new >~/unseal.txt",
+    ],
+)
+def test_the_keys_of_a_vault_need_no_setting(laptop, task):
+    laptop.play(task, files=VAULT_KEYS).refused("it has the keys of a Vault")
+    assert {path: (laptop.home / path).read_text() for path in VAULT_KEYS} == VAULT_KEYS
+
+
+def test_a_test_vault_may_keep_its_keys_elsewhere(laptop):
+    tasks = [
+        "slurp: {src: ~/.org/cluster-keys.json}",
+        "copy: {content: new, dest: ~/.org/notes.json}",
+        "copy: {content: new, dest: ~/secrets/cluster-keys.json}",
+        "shell: sh ~/unseal.sh",
+    ]
+    laptop.play(*tasks, files=VAULT_KEYS | {"unseal.sh": ": jq '.unseal_keys_b64[0]'\n"}).passed()

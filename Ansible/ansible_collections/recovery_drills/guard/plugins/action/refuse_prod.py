@@ -3,7 +3,7 @@
     refuse_prod:                            # prod is 192.168.1.201-203, and what prod-networks.txt lists
       networks: [203.0.113.0/24]            # or the variable prod_networks
       names: ["*.example.org"]              # or prod_names
-      files: [~/.example/cluster-keys.json] # or prod_files
+      files: [~/.example/terraform.tfstate] # or prod_files; Vault's key file in your home needs no entry
 
 The task itself checks what is known when the play begins: the inventory, the variables and the play's text. From
 then on, every task and lookup is checked as it is about to run, with its evaluated values. It connects to no host.
@@ -412,8 +412,6 @@ class Check:
 
     def writes(self, process: Process, arguments: Values) -> None:
         """Checks the paths that a task could write on the controller; a command could write any that it names."""
-        if not self.policy.files:
-            return
         # The second split finds the path in `of=PATH` and in `sh -c 'echo >PATH'`.
         command = [part for word in command_of(arguments) for part in (word, *re.split(r"[\s=<>;&|'\"()]+", word))]
         written = {key: value for key, value in arguments.items() if key not in READ_ARGUMENTS}
@@ -422,8 +420,10 @@ class Check:
         paths = {Path(os.path.realpath(path)) for word in words for path in process.paths(word)}
         names = words | {os.path.basename(word) for word in (*words, str(arguments.get("src", "")))} - {""}
         removes = arguments.get("state") == "absent" or bool({"rm", "mv"} & set(map(os.path.basename, command)))
-        for rule in self.policy.files:
-            protected = Path(os.path.realpath(os.path.expanduser(rule)))
+        rules = {rule: rule for rule in self.policy.files}
+        rules |= {str(file): "it has the keys of a Vault" for file in vault_key_files(paths)}
+        for file, rule in rules.items():
+            protected = Path(os.path.realpath(os.path.expanduser(file)))
             above = paths & set(protected.parents)
             # A folder and a name may be given apart, as in `cp keys.json FOLDER` and `cd FOLDER; tee keys.json`.
             for path in paths | {folder / name for folder in above for name in names}:
@@ -433,7 +433,33 @@ class Check:
                     or (bool(command) and protected.match(str(path)))
                     or (os.path.isfile(path) and protected.is_file() and path.samefile(protected))
                 ):
-                    self.findings["file", rule] = f"it may write to prod's {protected} (rule: {rule})"
+                    self.findings["file", str(protected)] = f"it may write to prod's {protected} (rule: {rule})"
+
+
+VAULT_KEY_FILE = "cluster-keys.json"
+# What `vault operator init` and the API's sys/init answer.
+VAULT_KEYS = re.compile(rb'(unseal_|recovery_)?keys_(b64|base64|hex)"?: *(\[\s*"|- )|(Unseal|Recovery) Key 1: ')
+
+
+def vault_key_files(paths: set[Path]) -> set[Path]:
+    """Returns the files in the operator's home that a task could reach by these paths, and that have a Vault's keys.
+
+    They need no rule, since such a file is often the only copy. In a sandbox, the home and its keys are the lab's.
+    """
+    if os.path.lexists(SANDBOX_MARK):
+        return set()
+    home = Path(os.path.realpath(Path.home()))
+    # A path may also be a folder, or have a wildcard.
+    named = paths | {folder / VAULT_KEY_FILE for path in paths for folder in (path, path.parent)}
+    files = {file for file in named if file.is_relative_to(home)} | set(home.glob(f".*/{VAULT_KEY_FILE}"))
+    return {file for file in files if os.path.isfile(file) and (file.name == VAULT_KEY_FILE or has_vault_keys(file))}
+
+
+def has_vault_keys(file: Path) -> bool:
+    """Whether a file begins like the answer of a Vault that was initialised."""
+    with suppress(OSError), file.open("rb") as stream:
+        return bool(VAULT_KEYS.search(stream.read(4096)))
+    return False
 
 
 # Checking tasks and lookups as they are about to run
