@@ -42,12 +42,13 @@ import Testing
             return ForwardNotice(sandbox: "s-4f2a", offers: [offer], authority: "/s/ca.pem").text
         }
         let web = try notice("erp.lab.test:443", "https")
-        #expect(
-            web.contains("MAP erp.lab.test:443 127.0.0.1:8443")
-                && web.contains("\n  127.0.0.1 erp.lab.test\n"))
+        #expect(web.contains("MAP erp.lab.test:443 127.0.0.1:8443") && web.contains("MAP * ~NOTFOUND"))
         #expect(
             web.hasSuffix(
-                "--cacert /s/ca.pem --resolve erp.lab.test:8443:127.0.0.1 https://erp.lab.test:8443/"))
+                #"--cacert /s/ca.pem --resolve erp.lab.test:8443:127.0.0.1 https://"erp.lab.test":8443/"#))
+        // The usual browser would send such a link to production, and with such a line, production's to the lab.
+        #expect(!web.contains("://erp") && !web.contains("/etc/hosts"))
+        #expect(try notice("10.77.0.1:80", "http").hasSuffix("http://127.0.0.1:8443/"))
         #expect(try notice("pi3:5432", nil).hasSuffix("Ctrl-C:\n  127.0.0.1:8443  -> pi3:5432"))
     }
 }

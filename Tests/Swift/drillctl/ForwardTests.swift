@@ -47,7 +47,7 @@ import Testing
     @Test(arguments: [("SIGINT", -2), ("SIGKILL", -9), ("down", 0)] as [(String, Int32)])
     func listensOnLoopbackOnlyAndOnlyWhileItRuns(_ ending: String, _ exit: Int32) async throws {
         let seen = try await forward(["erp.lab.test:443"], endedBy: ending)
-        let port = try #require(seen.printed.firstMatch(of: /https:\/\/erp\.lab\.test:([0-9]+)\//)).1
+        let port = try #require(seen.printed.firstMatch(of: /127\.0\.0\.1:([0-9]+) +-> erp\.lab\.test:443/)).1
         #expect(seen.listening == ["127.0.0.1:\(port)"])
         #expect(seen.echoed)
         #expect(seen.socketsInside.isEmpty, "no socket of the host is handed in")

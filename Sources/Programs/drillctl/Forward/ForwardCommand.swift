@@ -19,8 +19,8 @@ struct ForwardCommand: AsyncParsableCommand {
         commandName: "forward",
         abstract: "Forward the lab's web pages to this host's browser.",
         discussion: """
-            Listens on 127.0.0.1 until Ctrl-C or the end of the lab, and prints the URLs and what a browser \
-            needs for them. It keeps working after `drillctl restore`. Connections are inbound only: the \
+            Listens on 127.0.0.1 until Ctrl-C or the end of the lab, and prints the command for a browser \
+            that opens only the lab. It keeps working after `drillctl restore`. Connections are inbound only: the \
             sandbox still cannot connect out.
 
             In a GitOps project it finds the Ingress hosts, and writes a separate kubeconfig for your \

@@ -12,8 +12,13 @@ struct ForwardNotice {
         /// Whether the URL needs the host's name, because an ingress routes by name and a certificate is valid for a name.
         fileprivate var needsName: Bool { scheme != nil && target.host.contains(where: \.isLetter) }
 
+        /// The URL as an argument of a command.
+        ///
+        /// A name may be production's too. The quotes around it keep a terminal from making a link for the usual browser.
         fileprivate var url: String? {
-            scheme.map { "\($0)://\(needsName ? target.host : LoopbackListener.address):\(localPort)/" }
+            scheme.map {
+                "\($0)://\(needsName ? "\"\(target.host)\"" : LoopbackListener.address):\(localPort)/"
+            }
         }
     }
 
@@ -48,7 +53,10 @@ struct ForwardNotice {
 
     var text: String {
         let rows = offers.map {
-            ["  \(LoopbackListener.address):\($0.localPort)", "-> \($0.target)", $0.url ?? ""]
+            [
+                "  \(LoopbackListener.address):\($0.localPort)", "-> \($0.target)",
+                $0.needsName ? "" : $0.url ?? "",
+            ]
         }
         let table = "\(sandbox) is forwarded to this host until Ctrl-C:\n\(Table.columns(rows))"
         let cluster = kubeconfig.map {
@@ -66,14 +74,10 @@ struct ForwardNotice {
             named.map { "MAP \($0.target) \(loopback):\($0.localPort)" }
             + named.map { "MAP \($0.target.host) \(loopback)" } + ["MAP * ~NOTFOUND", "EXCLUDE \(loopback)"]
         return """
-            An ingress routes by name, so the names must resolve to \(loopback). This browser resolves these \
-            names and no others:
+            In your usual browser, these names may open production. This one opens only the lab:
               chromium --user-data-dir="$(mktemp -d)" --no-proxy-server \\
                 --host-resolver-rules='\(rules.joined(separator: ", "))' \\
                 \(named.compactMap(\.url).joined(separator: " "))
-            Any other browser needs this line in /etc/hosts first. Without it, a name that production also \
-            uses opens production:
-              \(loopback) \(Set(named.map(\.target.host)).sorted().joined(separator: " "))
             """
     }
 
