@@ -110,6 +110,7 @@ struct NewProjectTests {
             """
         let repository = try UsersRepository(UsersRepository.lab.merging(["list": program]) { $1 })
         try repository.shell("chmod +x list")
+        try repository.commit()
         _ = try await repository.project.describe(inventory: "\(repository.path)/list", runbook: nil)
         let text = try repository.text("drills/sandbox/inventory.yml")
         #expect(text.contains("seen: site.yml lo") && !text.contains("eth"), "\(text)")

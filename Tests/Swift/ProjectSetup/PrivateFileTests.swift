@@ -4,7 +4,7 @@ import Foundation
 import ProjectSetup
 import Testing
 
-/// No value from a file that git ignores or encrypts reaches a file that git would add.
+/// No value from a file that no commit shows in clear reaches a file that git would add.
 struct PrivateFileTests {
     private static let copy = "drills/sandbox/inventory.yml"
     private static let variables = """
@@ -111,6 +111,77 @@ struct PrivateFileTests {
         try tree.withholdingAllFiltered.copy(to: "\(repository.path)/.git/draft")
         #expect(try files.map { try repository.text(".git/lab/\($0)") } == ["a: b", "{}\n", "layers"])
         #expect(try files.map { try repository.text(".git/draft/\($0)") } == ["", "{}\n", "layers"])
+    }
+
+    /// What the commit has, and a command after which `vault.yml` gets a secret.
+    private static let edits = [
+        ("$ANSIBLE_VAULT;1.1;AES256\n3333\n", "true"),
+        ("db_password: changeme\n", "git update-index --skip-worktree group_vars/all/vault.yml"),
+        (
+            "db_password: changeme\n",
+            "git rm --quiet --cached group_vars/all/vault.yml; git -c user.name=t -c user.email=t@example.org commit --quiet --message m"
+        ),
+    ]
+
+    @Test(arguments: edits)
+    func `a value that is not committed gets a stand-in, and validate finds it in an older draft`(
+        committed: String, command: String
+    ) async throws {
+        let file = "group_vars/all/vault.yml"
+        let repository = try UsersRepository(with: [
+            file: committed, "group_vars/all/plain.yml": "colour: blue\n",
+        ])
+        try repository.commit()
+        try repository.shell(command)
+        try repository.write("db_password: MARKER-of-production\n", to: file)
+        _ = try await repository.project.describe(inventory: nil, runbook: nil)
+        #expect(try leaks(in: repository) == [file])
+        let copy = try repository.text(Self.copy)
+        #expect(copy.contains("db_password: stand-in-for-db_password") && copy.contains("colour: blue"))
+        #expect(try await repository.profile().exposedVariables() == [])
+        // A sandbox must still get an edit that is being tried.
+        #expect(try await repository.profile().derivedInventories()[Self.copy]?.contains("MARKER") == true)
+
+        try repository.write(committed, to: file)
+        try repository.write(
+            copy.replacing("stand-in-for-db_password", with: "MARKER-of-production"), to: Self.copy)
+        let found = try await repository.profile().exposedVariables()
+        #expect(
+            found.count == 1 && found.joined().contains("the value of db_password")
+                && !found.joined().contains("MARKER"))
+    }
+
+    @Test func `a value that an earlier commit shows is only outdated`() async throws {
+        let file = "group_vars/all.yml"
+        let repository = try UsersRepository(with: [file: "site: 'https://198.51.100.11/it''s-old'\n"])
+        try await repository.initialize()
+        try repository.write("site: https://example.org/new\n", to: file)
+        try repository.commit()
+        #expect(try repository.text(Self.copy).contains("s-old"))
+        #expect(try await repository.profile().exposedVariables() == [])
+    }
+
+    @Test(arguments: [true, false])
+    func `a mistake in an inventory is quoted only if a commit shows it`(isIgnored: Bool) async throws {
+        let hosts = "[all]\nweb1\nbox ansible_password=Ab1 MARKER1 db=MARKER2\n"
+        let repository = try repository(
+            ["hosts.ini": hosts], hiding: isIgnored ? "hosts.ini" : "other", by: ".gitignore")
+        let error = await #expect(throws: (any Error).self) { try await repository.initialize() }
+        let words = error.map { "\($0)" } ?? ""
+        #expect(words.contains("hosts.ini:3") && words.contains("MARKER") != isIgnored, "\(words)")
+    }
+
+    @Test func `the values of a filtered file are known, unless a commit shows them`() throws {
+        let values =
+            "export SMTP='correct horse'\nHOST=db.example.org\n+ redis-cli -a xK9mW2vLp7 ping\nPORT=25\n"
+        let repository = try repository(
+            ["notes.md": "See db.example.org.\n"], hiding: "prod.env", by: ".gitattributes")
+        try repository.commit()
+        try repository.write(values, to: "prod.env")
+        #expect(
+            try Set(WorkingTree(of: repository.path).filteredValues.values) == [
+                "correct horse", "xK9mW2vLp7",
+            ])
     }
 
     @Test func `validate finds a value that an older release has copied, until the copy is refreshed`()

@@ -66,9 +66,11 @@ final class UsersRepository {
 
     var project: NewProject { get throws { try NewProject(named: "sandbox", around: path) } }
 
+    /// Commits what is new, since only committed values are copied, and drafts the project.
     @discardableResult
     func initialize() async throws -> NewProject.Result {
-        try await project.describe(inventory: nil, runbook: nil)
+        try? commit()
+        return try await project.describe(inventory: nil, runbook: nil)
     }
 
     /// Replaces a part of the drafted manifest.

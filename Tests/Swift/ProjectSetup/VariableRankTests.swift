@@ -69,6 +69,7 @@ struct VariableRankTests {
         inventory: String, ending: String, plays: String
     ) async throws {
         let repository = try UsersRepository(files(ending: ending, plays: plays))
+        try repository.commit()
         _ = try await repository.project.describe(inventory: "\(repository.path)/\(inventory)", runbook: nil)
         let texts = try await repository.profile().derivedInventories()
         try repository.write(repository.text("drills/sandbox/inventory.yml"), to: "alone/inventory.yml")

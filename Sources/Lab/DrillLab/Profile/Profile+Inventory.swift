@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import DrillManifest
 import Evidence
@@ -56,20 +57,31 @@ extension Profile {
         return texts
     }
 
-    /// One line for each value that an older release has copied from a private file into one that git would add.
+    /// One line for each value that an older release has copied into a file that git would add, and that no commit shows.
     package func exposedVariables() async throws -> [String] {
         guard let source = inventorySource, let tree = manifest.files.tree else { return [] }
-        let copies = inventoryCopies.filter { !tree.filtered.contains($0) }
-        guard !copies.isEmpty, !source.privateFiles(in: tree).isEmpty else { return [] }
-        let inventory = try await InventoryCopy(
-            of: source.path, configuration: manifest.ansible.configuration, in: tree)
-        return try copies.flatMap { copy in
-            try inventory.variablesExposed(by: HostFiles.text("\(tree.folder)/\(copy)") ?? "")
-                .sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map { name, line in
-                    "\(copy):\(line): the value of \(name) is from a file that git ignores or encrypts; "
-                        + "run `drillctl init --refresh`, and if it is a secret that was committed, change it in production"
-                }
+        let hasPrivateFiles = !source.privateFiles(in: tree).isEmpty
+        let history = tree.history(of: source.places + source.files(in: tree))
+        var lines: [String] = []
+        for copy in inventoryCopies where !tree.filtered.contains(copy) {
+            let text = HostFiles.text("\(tree.folder)/\(copy)") ?? ""
+            let unknown = try history.map { try InventoryCopy.variables(in: text, missingFrom: $0) } ?? [:]
+            let canBeRead = FileManager.default.fileExists(atPath: "\(tree.folder)/\(source.path)")
+            guard hasPrivateFiles || (!unknown.isEmpty && canBeRead) else { continue }
+            let inventory = try await InventoryCopy(
+                of: source.path, configuration: manifest.ansible.configuration, in: tree)
+            // Ansible may compute a value, or write it in another way than its file does.
+            let fresh = try inventory.rewritten(for: manifest).text
+            let exposed = try InventoryCopy.variables(in: text, missingFrom: fresh).filter {
+                unknown[$0.key] != nil
+            }
+            .merging(inventory.variablesExposed(by: text), uniquingKeysWith: min)
+            lines += exposed.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map { name, line in
+                "\(copy):\(line): the value of \(name) is from a file that no commit shows in clear; "
+                    + "run `drillctl init --refresh`, and if it is a secret that was committed, change it in production"
+            }
         }
+        return lines
     }
 
     private func refreshedCopies(of source: InventorySource, in tree: WorkingTree) async throws -> [String:
@@ -84,7 +96,7 @@ extension Profile {
                 next: "drillctl init --refresh")
         }
         let inventory = try await InventoryCopy(
-            of: source.path, configuration: manifest.ansible.configuration, in: tree)
+            of: source.path, configuration: manifest.ansible.configuration, in: tree, isForSandbox: true)
         if let address = try inventory.addresses(missingFrom: manifest).first {
             throw DrillError(
                 "\(source.path) has a host at \(address), which the manifest does not list as production's",

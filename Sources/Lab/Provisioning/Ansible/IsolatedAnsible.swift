@@ -114,6 +114,8 @@ package struct IsolatedAnsible {
         .joined(separator: " ")
         // Drop the warning that Ansible prints for every YAML inventory that names no plugin.
         .replacing(/\[WARNING\]: [^\[]*no root 'plugin' key[^\[]*/, with: "")
+        // The error names the line, and its text would push the cause out of what is quoted.
+        .replacing(/The offending line appears to be:.*?\^ here/, with: "")
         // Python prints the reason last. Ansible prints it after its warnings, but for an inventory in the warnings.
         guard command[0] != Self.python else {
             throw DrillError(failure, lastSeen: String(words.suffix(300)))

@@ -20,31 +20,42 @@ package struct InventoryCopy {
     private let tree: WorkingTree
     /// Those of its files that git ignores, or passes through a filter.
     private let privateFiles: [String]
+    /// Those of its other files that differ from the last commit, each with its text there.
+    private let uncommitted: [String: String?]
     private var privateVariables = PrivateVariables()
     /// The names of the private variables that have got a stand-in.
     private var hidden: Set<String> = []
 
     /// Has Ansible read it.
     ///
+    /// - Parameter isForSandbox: Whether the copy is for a sandbox alone, and so keeps edits that are not committed.
     /// - Throws: `DrillError` if it cannot, or if no host is left to stand in for.
-    package init(of path: String, configuration: String?, in tree: WorkingTree) async throws {
+    package init(of path: String, configuration: String?, in tree: WorkingTree, isForSandbox: Bool = false)
+        async throws
+    {
         let source = InventorySource(path, in: tree.folder)
         let files = source.files(in: tree)
         let settings = AnsibleConfiguration(configuration, in: tree.folder)
         let texts = AnsibleFiles(of: tree)
+        let privateFiles = source.privateFiles(in: tree)
+        let uncommitted =
+            isForSandbox ? [:] : tree.uncommitted(among: files.filter { !privateFiles.contains($0) })
         let yaml = try await IsolatedAnsible.with(environment: Self.environment(for: path, settings)) {
             try tree.withoutUnrelatedFolders(besides: files).copy(
                 to: $0, and: files + [configuration].compactMap(\.self),
                 texts: tree.unlockedTexts(among: files))
         } _: { ansible in
             do { return try await ansible.inventory(path) } catch let error as DrillError {
-                throw texts.cause(of: error, among: files, configuration: configuration)
+                let cause = texts.cause(of: error, among: files, configuration: configuration)
+                guard !privateFiles.isEmpty || !uncommitted.isEmpty else { throw cause }
+                throw Self.withoutText(cause, of: path, among: files)
             }
         }
         self.path = path
         self.files = files
         self.tree = tree
-        privateFiles = source.privateFiles(in: tree)
+        self.privateFiles = privateFiles
+        self.uncommitted = uncommitted
         encrypted =
             ((files + tree.paths).filter(tree.isEncrypted) + files.filter { $0.contains(".sops.") }).distinct
         production = try ProductionInventory(yaml: yaml, defaultUser: settings["remote_user"])
@@ -53,11 +64,27 @@ package struct InventoryCopy {
         guard !production.hosts.isEmpty, !production.machineOfHost.keys.contains(where: \.hasOddSpace) else {
             throw DrillError(mistakes.first ?? "\(path) has no host that is reached by SSH")
         }
-        guard !privateFiles.isEmpty else { return }
+        guard !unshownFiles.isEmpty else { return }
         let shown = try await readWithoutPrivateFiles(configuration, settings)
         privateVariables = PrivateVariables(of: production, shown: shown)
         hidden = Set(privateVariables.exposed(in: production.document).keys)
         production.document = privateVariables.hidden(in: production.document)
+    }
+
+    private var unshownFiles: [String] { privateFiles + uncommitted.keys.sorted() }
+
+    /// An error with the place of the mistake instead of Ansible's words, which quote the lines around it.
+    private static func withoutText(_ error: DrillError, of path: String, among files: [String]) -> DrillError
+    {
+        guard let words = error.lastSeen else { return error }
+        // Ansible also tries to read an INI file as YAML, and reports that first.
+        let places = words.matches(of: /([^\s']+?)(?::|': line )(\d+)/).filter {
+            files.contains(String($0.1))
+        }
+        let place = places.last.map { "a mistake in \($0.1):\($0.2), " } ?? "an error, "
+        return DrillError(
+            error.what,
+            lastSeen: place + "whose text may be secret; `ansible-inventory -i \(path) --list` shows it")
     }
 
     /// Has Ansible read the inventory again, since it does not tell from which file a variable comes.
@@ -67,12 +94,13 @@ package struct InventoryCopy {
         async throws -> Node?
     {
         let hosts = try Yams.serialize(node: PrivateVariables.withoutVariables(production.document))
-        let isPrivate = WorkingTree.resolve(path, in: tree.folder).map(privateFiles.contains) == true
+        let real = WorkingTree.resolve(path, in: tree.folder) ?? path
+        let isPrivate = privateFiles.contains(real) || uncommitted[real] == .some(nil)
         let read = isPrivate ? substitute : path
         let yaml = try await IsolatedAnsible.with(environment: Self.environment(for: read, settings)) {
             try tree.withholdingAllFiltered.withoutUnrelatedFolders(besides: files).copy(
                 to: $0, and: files.filter { !privateFiles.contains($0) } + [configuration].compactMap(\.self),
-                texts: [substitute: hosts])
+                texts: uncommitted.mapValues { $0 ?? "{}\n" }.merging([substitute: hosts]) { $1 })
         } _: { ansible in
             try? await ansible.inventory(read)
         }
@@ -89,13 +117,22 @@ package struct InventoryCopy {
 
     /// The inventory with which to read the plays, and what a copy of the tree needs for it; it has no private value.
     package func forReadingPlays() throws -> (path: String, files: [String], texts: [String: String]) {
-        guard !privateFiles.isEmpty else { return (path, files, [:]) }
-        return (substitute, [], [substitute: try Yams.serialize(node: production.document)])
+        // Any file of variables may be decrypted at the moment.
+        let variables = tree.paths.filter { $0.has(anyOf: ["vars/", "defaults/"]) }
+        var texts = tree.uncommitted(among: variables).mapValues { $0 ?? "{}\n" }
+        guard !unshownFiles.isEmpty else { return (path, files, texts) }
+        texts[substitute] = try Yams.serialize(node: production.document)
+        return (substitute, [], texts)
     }
 
     /// The private variables whose values are in the text of a copy, with their lines.
     package func variablesExposed(by copy: String) throws -> [String: Int] {
         try Yams.compose(yaml: copy).map(privateVariables.exposed) ?? [:]
+    }
+
+    /// The variables in the text of a copy whose values are nowhere in `shown`, with their lines.
+    package static func variables(in copy: String, missingFrom shown: String) throws -> [String: Int] {
+        try Yams.compose(yaml: copy).map { PrivateVariables().variables(in: $0, missingFrom: shown) } ?? [:]
     }
 
     /// The variables with which Ansible reads an inventory, also a sample such as `hosts.yml.example`.
@@ -141,7 +178,7 @@ package struct InventoryCopy {
             ("left out, since the manifest has no machine for them", inventory.leftOut),
             ("encrypted variables have stand-ins; `vars` gives them other values", inventory.encrypted),
             (
-                "git ignores or encrypts \(privateFiles.inWords), so these variables have stand-ins; `vars` gives them other values",
+                "no commit shows \(unshownFiles.inWords) in clear, so these variables have stand-ins; `vars` gives them other values",
                 hidden.filter { $0.wholeMatch(of: SandboxInventory.connection) == nil }
             ),
             (
@@ -158,9 +195,14 @@ package struct InventoryCopy {
             ),
         ]
         notes += lists.filter { !$1.isEmpty }.map { "\($0): \($1.sorted().joined(separator: ", "))" }
+        // Without a digest, each sandbox gets a new copy, which has the edits. An ignored inventory allows none.
+        let lacksEdits = !uncommitted.isEmpty && !hidden.isEmpty && !tree.paths(following: path).isEmpty
+        let stamp =
+            lacksEdits
+            ? InventorySource.label + "none" : InventorySource(path, in: tree.folder).stamp(in: tree)
         let text = """
             # Production's inventory with the sandbox's addresses. Do not edit it: `drillctl init --refresh` writes it again.
-            \(InventorySource(path, in: tree.folder).stamp(in: tree))
+            \(stamp)
             \(inventory.text)
             """
         return (text, notes)

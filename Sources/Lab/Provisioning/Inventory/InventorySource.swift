@@ -37,7 +37,7 @@ package struct InventorySource {
         return files + places.filter { tree.isLink($0) && !tree.leadsOutside($0) }
     }
 
-    /// Those of its files whose text no commit shows, since git ignores them or passes them through a filter.
+    /// Those of its files that no commit will show, since git ignores them or passes them through a filter.
     package func privateFiles(in tree: WorkingTree) -> [String] {
         let shown = Set(tree.paths).subtracting(tree.filtered)
         return files(in: tree).filter { !shown.contains($0) && !tree.isLink($0) }

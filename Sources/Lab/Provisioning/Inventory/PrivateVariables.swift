@@ -1,7 +1,8 @@
 import Basics
+import Runbooks
 import Yams
 
-/// The variables of an inventory that no commit shows, since git ignores their file or passes it through a filter.
+/// The variables of an inventory that no commit shows, since their file is ignored, filtered or edited.
 ///
 /// They get stand-ins, except for what reveals nothing, and what says where the hosts are.
 struct PrivateVariables {
@@ -44,6 +45,26 @@ struct PrivateVariables {
                 return
             }
             lines[definition.name] = min(lines[definition.name] ?? .max, value.mark?.line ?? 1)
+        }
+    }
+
+    /// The names of the variables with a value that would need a stand-in and is not in a text, with their first lines.
+    func variables(in inventory: Node, missingFrom shown: String) -> [String: Int] {
+        func isShown(_ node: Node, of name: String) -> Bool {
+            if let items = node.sequence { return items.allSatisfy { isShown($0, of: name) } }
+            if let pairs = node.mapping {
+                return pairs.allSatisfy { isShown($0.value, of: $0.key.string ?? name) }
+            }
+            let value = node.string ?? ""
+            // A copy has other addresses, and its source may fold a text or escape a part of it.
+            return isHarmless(value, of: name) || shown.has(value)
+                || value.split(separator: /[0-9]+(?:\.[0-9]+){3}(?:\/[0-9]+)?|[\s"'\\]/).allSatisfy {
+                    shown.has(String($0))
+                }
+        }
+        return Self.values(in: inventory).filter { !isShown($1, of: $0.name) }.reduce(into: [:]) {
+            lines, variable in
+            lines[variable.key.name] = min(lines[variable.key.name] ?? .max, variable.value.mark?.line ?? 1)
         }
     }
 
