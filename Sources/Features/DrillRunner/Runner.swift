@@ -137,8 +137,12 @@ package struct Runner: Sendable {
             case .verbose: .full
             case .quiet, .normal: .usual
             }
-        print("\n" + list.table(color: takesColor, length: length), terminator: "")
+        print("\n" + list.withLocalOutput.table(color: takesColor, length: length), terminator: "")
         print("evidence: \(folder.path)".withoutControls)
+        for one in list.cases where one.verdict.result != .passed {
+            let log = LocalFiles(ofCase: one.folder).log.path
+            if FileManager.default.fileExists(atPath: log) { print("output: \(log)".withoutControls) }
+        }
         let missing = expectsAll ? Self.missing(of: chosen, in: list) : []
         try JUnitSuite(list, of: environment.profile.name, missing: missing).write(into: folder)
         let search = try SecretSearch(in: [folder], for: [secrets], readBy: environment.profile.secrets(in:))

@@ -30,8 +30,8 @@ package struct SecretSearch {
         }
         searched =
             "\(counted(results.reduce(0) { $0 + $1.0 }, "file", "files")) for "
-            + "\(counted(Set(secrets.flatMap(\.values)).count, "known secret", "known secrets")), "
-            + "values behind names such as `password`, and well-known forms of keys"
+            + "\(counted(Set(secrets.flatMap(\.values)).count, "known secret", "known secrets")) "
+            + "and well-known forms of keys"
     }
 
     /// Each finding, and a line that sums up.

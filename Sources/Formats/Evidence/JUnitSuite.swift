@@ -20,7 +20,7 @@ package struct JUnitSuite {
     ) {
         let time = seconds.map { String(format: " time=\"%.1f\"", $0) } ?? ""
         let head = "  <testcase classname=\"\(Self.escaped(group))\" name=\"\(Self.escaped(test))\"\(time)"
-        let reasons = reasons.map(\.withoutSecrets)
+        let reasons = reasons.map(\.withoutQuotes.withoutSecrets)
         let first = Self.escaped(reasons.first ?? "")
         let all = Self.escaped(reasons.joined(separator: "\n"))
         let body =

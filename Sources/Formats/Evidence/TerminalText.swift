@@ -1,3 +1,5 @@
+import Basics
+
 extension String {
     /// The text on one line and without control characters, which could redraw the reader's terminal.
     package var withoutControls: String { withoutControls(except: []) }
@@ -8,7 +10,7 @@ extension String {
     private func withoutControls(except kept: Set<Unicode.Scalar>) -> String {
         String(
             String.UnicodeScalarView(
-                unicodeScalars.map {
+                withoutQuoteMarks.unicodeScalars.map {
                     $0.properties.generalCategory == .control && !kept.contains($0) ? " " : $0
                 }))
     }

@@ -1,3 +1,5 @@
+import Basics
+
 /// A lab's answer to one question (docs/reference/changes.md).
 package struct Answer: Codable, Sendable, Equatable {
     /// What was asked, in the order in which differences are reported.
@@ -100,6 +102,14 @@ package struct Answer: Codable, Sendable, Equatable {
     /// The scheme, the host and the port of a page or a login.
     var site: Substring? { name.firstMatch(of: /https?:\/\/[^\/]+/)?.output }
 
+    /// The answer with marks around what a page, a server or a log has said in its own words.
+    fileprivate var markingQuotes: Answer {
+        var marked = self
+        if [.login, .recipient, .refusal].contains(kind) { marked.said = said.asQuote }
+        marked.logged?.quote = logged?.quote.asQuote ?? ""
+        return marked
+    }
+
     /// The key for comparing answers: the label, plus the message for an error, since a log may have many.
     var id: String { kind == .error ? "\(label): \(said)" : label }
 }
@@ -110,7 +120,7 @@ package struct Answers: Codable, Sendable {
     package struct Unasked: Codable, Sendable, Hashable {
         let kind: Answer.Kind
         let place: String
-        let reason: String
+        var reason: String
         var isLate: Bool?
 
         package var words: String { "\(place): \(kind.plural) (\(reason))" }
@@ -124,8 +134,11 @@ package struct Answers: Codable, Sendable {
     package init() {}
 
     package mutating func add(_ reply: QuestionRequest.Reply) {
-        all += reply.answers
-        unasked += reply.unasked
+        all += reply.answers.map(\.markingQuotes)
+        for var one in reply.unasked {
+            if one.isLate != true { one.reason = one.reason.asQuote }
+            unasked.append(one)
+        }
         if let found = reply.ways, !found.isEmpty { ways = found }
     }
 

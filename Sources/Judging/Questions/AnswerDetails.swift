@@ -80,7 +80,7 @@ extension Answer {
         }
 
         /// Their words, without those that vary.
-        let quote: String
+        var quote: String
         let count: Int
         /// Whether any was written before the questions began, so that these cannot have caused it.
         let precedesQuestions: Bool

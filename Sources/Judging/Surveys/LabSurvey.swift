@@ -64,6 +64,7 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         var containerIDs: Set<String> = []
         containers = parts.flatMap { $0.containers ?? [] }.filter { containerIDs.insert($0.id).inserted }
         views = Dictionary(parts.flatMap { $0.views ?? [:] }) { first, _ in first }
+        markQuotes()
     }
 
     /// Whether a machine, a unit, a container or a pod was restarted between this survey and a later one.

@@ -19,5 +19,8 @@ package struct JobNeverRuns: Error, Explained, CustomStringConvertible {
             next: "Correct the job, and check whether production has a backup from it.")
     }
 
+    /// It is read from the job's files, and not from any output.
+    package var explanationWithQuotes: Explanation { explanation }
+
     package var description: String { "\(job) never runs: \(why)" }
 }

@@ -57,6 +57,6 @@ extension SectionOutcome {
     /// ``message`` as separate facts, with the file and line of a failed step.
     package var explanation: Explanation? {
         guard case .failed(let line, let reason) = end else { return message.map { Explanation([$0]) } }
-        return Explanation(steps.last?.facts ?? [reason], at: .init(file: file, line: line))
+        return Explanation(steps.last?.facts ?? [reason.asQuote], at: .init(file: file, line: line))
     }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import Runbooks
 
@@ -6,7 +7,7 @@ struct StepFailure: Sendable, Equatable {
     var line: Int
     var facts: [String]
 
-    var reason: String { facts.joined(separator: "; ") }
+    var reason: String { facts.joined(separator: "; ").withoutQuoteMarks }
 
     private func adding(_ fact: String?) -> Self {
         StepFailure(line: line, facts: facts + [fact].compactMap(\.self))
@@ -50,16 +51,17 @@ struct StepFailure: Sendable, Equatable {
         let lastSaid =
             isTest(result.notes.failure?.line, of: step) ? printed ?? complained : complained ?? printed
         let lastWords =
-            FailedTask.of(result.stdout.text) ?? lastSaid.map { "its last output: `\($0)`" }
+            FailedTask.of(result.stdout.text)?.asQuote ?? lastSaid.map { "its last output: `\($0.asQuote)`" }
         func at(_ line: Int?, _ reason: String) -> StepFailure {
             StepFailure(line: line ?? step.firstLine, facts: [reason])
         }
         switch result.end {
         case .finished where result.notes.isSyntaxError:
             return at(
-                complaint?.line, "bash cannot parse the block: \(complaint?.message ?? "no reason given")")
+                complaint?.line,
+                "bash cannot parse the block: \(complaint?.message.asQuote ?? "no reason given")")
         case .finished where !result.notes.left.isEmpty:
-            let left = result.notes.left.map { "`\($0)`" }.joined(separator: ", ")
+            let left = result.notes.left.map { "`\($0.asQuote)`" }.joined(separator: ", ")
             return at(nil, "the block ended and left processes behind, which were stopped: \(left)")
         case .finished where result.notes.isBroken:
             return at(
@@ -76,7 +78,8 @@ struct StepFailure: Sendable, Equatable {
         case .deadline(let limit):
             let waited = "did not end within \(limit.inWords) and was killed"
             if let asked = turn?.unanswered {
-                return at(nil, "\(waited): it asked `\(asked)`, for which human.yml has no answer; add one")
+                return at(
+                    nil, "\(waited): it asked `\(asked.asQuote)`, for which human.yml has no answer; add one")
             }
             let line = result.notes.runningLine
             let failure = at(line, waited).adding(
@@ -84,7 +87,7 @@ struct StepFailure: Sendable, Equatable {
             guard case .repeating(let words) = result.progress else {
                 return failure.adding(lastWords ?? "it had printed nothing")
             }
-            return failure.adding("it kept printing `\(words)`")
+            return failure.adding("it kept printing `\(words.asQuote)`")
         case .cancelled:
             return at(nil, "the run was stopped during this step")
         }
@@ -111,7 +114,8 @@ struct StepFailure: Sendable, Equatable {
         }
         let noted = StatusNote.all(in: result, file: step.file).first { $0.status == notFound }?.line
         guard let line = noted ?? unhandled?.line else { return nil }
-        let program = named.first { $0.line == line }.map { "`\($0.program)`" } ?? "a command of this line"
+        let program =
+            named.first { $0.line == line }.map { "`\($0.program.asQuote)`" } ?? "a command of this line"
         return StepFailure(line: line, facts: ["\(program) does not exist"])
     }
 
@@ -145,13 +149,15 @@ struct StepFailure: Sendable, Equatable {
         if let exit = result.notes.exit {
             return at(
                 complaint?.line,
-                complaint?.message
+                complaint?.message.asQuote
                     ?? "the operator's shell ended with status \(exit.status) before the block did")
         }
         let replaced = step.line(beginningWith: ["exec", "kill"])
         // A trap on EXIT in the block replaces the driver's, which would have noted how the shell ended.
         if replaced == nil, let complaint {
-            return at(complaint.line, "\(complaint.message), or the shell was replaced or killed after that")
+            return at(
+                complaint.line, "\(complaint.message.asQuote), or the shell was replaced or killed after that"
+            )
         }
         return at(
             replaced,

@@ -26,7 +26,7 @@ package struct StepRecord: Sendable, Equatable {
     package var failedLine: Int?
     /// Why it failed; nil when it succeeded.
     package var reason: String?
-    /// The parts of ``reason``; nil if the step succeeded or its block was not run.
+    /// The parts of ``reason``, with marks around their quotes; nil if the step succeeded or its block was not run.
     var facts: [String]?
     /// The commands that failed without ending the step, each once.
     package var failedCommands: [FailedCommand] = []

@@ -109,7 +109,8 @@ struct StepRunner {
             case .secret(let name): comments.append("\(value.key) is the secret \(name)")
             case .command(let command):
                 comments.append(
-                    "\(value.key) is \(values[value].map { "\($0), " } ?? "")the output of: \(command)")
+                    "\(value.key) is \(values[value].map { "\($0.asQuote), " } ?? "")the output of: \(command)"
+                )
             }
         }
         let changes = step.watch.map { AdaptedScript(block.script, watch: $0).changes } ?? []

@@ -32,4 +32,14 @@ extension DrillError: Explained {
     package var explanation: Explanation {
         Explanation([what, lastSeen.map { "last seen: \($0)" }].compactMap(\.self), next: next)
     }
+
+    package var explanationWithQuotes: Explanation {
+        explanation.quotingFacts(after: [ownBeginning(of: what), "last seen: "].filter { !$0.isEmpty })
+    }
+
+    package var quotedHeadline: String? { headline.map { $0.asQuote(after: ownBeginning(of: $0)) } }
+
+    private func ownBeginning(of text: String) -> String {
+        String(zip(text, withoutOutput ?? "").prefix { $0 == $1 }.map(\.0))
+    }
 }

@@ -34,6 +34,12 @@ extension WaitError: Explained {
             "timed out after \(waited.inWords) waiting until \(what)", "last seen: \(lastSeen)",
         ])
     }
+
+    package var explanationWithQuotes: Explanation {
+        var quoting = self
+        quoting.lastSeen = lastSeen.asQuote
+        return quoting.explanation
+    }
 }
 
 /// The one way to wait: calls `probe` until it returns a value, for at most `within`.

@@ -1,6 +1,7 @@
 /// What went wrong, kept as separate parts so that no caller has to parse a sentence.
 ///
 /// A string literal is one fact. An interpolated ``Explained`` error continues it, and adds its other facts and next step.
+/// What an interpolated error says is marked as a quote, which keeps it out of the evidence.
 package struct Explanation: Codable, Sendable, Equatable {
     /// A line of a runbook.
     package struct Place: Codable, Sendable, Equatable {
@@ -51,14 +52,27 @@ package struct Explanation: Codable, Sendable, Equatable {
         changed.next = next.map(change)
         return changed
     }
+
+    /// A copy whose facts are marked as quotes, except where they begin with one of our own texts.
+    package func quotingFacts(after own: [String] = []) -> Self {
+        var quoting = self
+        quoting.facts = facts.map { fact in fact.asQuote(after: own.first(where: fact.hasPrefix) ?? "") }
+        return quoting
+    }
 }
 
 /// An error that has more than one fact, or a next step.
 package protocol Explained {
     var explanation: Explanation { get }
+    /// The same, with all that a program may have printed marked as a quote; by default, that is each fact.
+    var explanationWithQuotes: Explanation { get }
 }
 
-extension Explanation: Explained, ExpressibleByStringInterpolation {
+extension Explained {
+    package var explanationWithQuotes: Explanation { explanation.quotingFacts() }
+}
+
+extension Explanation: ExpressibleByStringInterpolation {
     package struct StringInterpolation: StringInterpolationProtocol {
         fileprivate var built = Explanation([""])
 
@@ -67,7 +81,9 @@ extension Explanation: Explained, ExpressibleByStringInterpolation {
         package mutating func appendLiteral(_ text: String) { built.facts[built.facts.count - 1] += text }
 
         package mutating func appendInterpolation(_ value: Any) {
-            guard let inner = (value as? any Explained)?.explanation else { return appendLiteral("\(value)") }
+            guard let inner = (value as? any Error)?.quotingOutput ?? value as? Explanation else {
+                return appendLiteral("\(value)")
+            }
             appendLiteral(inner.lines[0])
             built.facts += inner.lines.dropFirst()
             built.next = built.next ?? inner.next
@@ -76,6 +92,4 @@ extension Explanation: Explained, ExpressibleByStringInterpolation {
 
     package init(stringLiteral fact: String) { self.init([fact]) }
     package init(stringInterpolation: StringInterpolation) { self = stringInterpolation.built }
-
-    package var explanation: Explanation { self }
 }

@@ -61,7 +61,7 @@ def built(new_folder, world):
 def verdict_on(project, dockerfile):
     project.write("Dockerfile", dockerfile)
     project.run("env", "TOKEN=this-is-prod", DRILLCTL, "apply", status=1)
-    (file,) = project.top.glob("evidence/latest/*/*/verdict.json")
+    (file,) = project.top.glob("evidence/latest/*/*/local/full-verdict.json")
     return json.loads(file.read_text())
 
 

@@ -26,7 +26,8 @@ def drafted(new_folder, world):
 
 
 def verdicts(project, folder="latest"):
-    return [json.loads(file.read_text()) for file in (project.top / "evidence" / folder).glob("*/*/verdict.json")]
+    files = (project.top / "evidence" / folder).glob("*/*/local/full-verdict.json")
+    return [json.loads(file.read_text()) for file in files]
 
 
 def test_each_disaster_gets_its_section_and_its_backup(drafted):

@@ -48,5 +48,5 @@ def test_both_sections_pass_and_a_failing_probe_is_an_outage(drafted):
 def test_the_bad_commit_stays_without_the_section(drafted):
     drafted.write(MANIFEST, (drafted.top / MANIFEST).read_text() + "\nsettle: 45s\n")
     drafted.run(DRILLCTL, "mutate", "BadCommit", "--only", "empty")
-    (verdict,) = drafted.top.glob("evidence/mutations/latest/*/*/verdict.json")
+    (verdict,) = drafted.top.glob("evidence/mutations/latest/*/*/local/full-verdict.json")
     assert "notes.acme.test/ answers 502" in verdict.read_text()

@@ -97,7 +97,7 @@ def test_the_operator_gets_the_output_and_the_evidence_does_not(project, tmp_pat
     project.git("config", "drills.backupOutput", "true")
     (project.backups / "postgres/shop-2.sql.gz").write_bytes(gzip.compress(f"SELECT '{MARKER}'::integer;".encode()))
     printed = project.drillctl("run", XDG_STATE_HOME=str(tmp_path))
-    (log,) = tmp_path.rglob("*.log")
+    (log,) = tmp_path.glob("recovery-drills/*/*.log")
     assert MARKER in printed and str(log) in printed
     assert MARKER in log.read_text() and log.stat().st_mode & 0o077 == 0
     project.drillctl("report")

@@ -43,7 +43,8 @@ def test_no_command_cures_a_bad_cable(cases):
 def test_a_manual_step_does_and_a_small_disk_outlasts_a_power_cut(cases):
     case = cases["a bad cable, a full disk and a power cut"]
     assert case["result"] == "passed" and case["ledger"]["acknowledged"] > 0
-    assert "10 % of the packets lost on two; MTU of 1000 on two" in (case.folder / "journal.jsonl").read_text()
+    journal = (case.folder / "journal.jsonl").read_text()
+    assert "10 % of the packets lost on two; MTU of 1000 on two" in journal + case.output
 
 
 def test_a_fault_with_a_time_lasts_that_long(cases):

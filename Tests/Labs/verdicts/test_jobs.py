@@ -68,7 +68,8 @@ def test_a_drill_fails_if_its_job_never_runs_and_can_be_judged_again(drafted):
     assert cases["percent"].said.startswith("failed: the job `crontab of root: dated` on box never runs; cron ends")
     assert "never runs; no day matches" in cases["30 February"].said
     assert "never runs; cron is not running" in cases["stopped cron"].said
-    assert "failed: Mistakes / percent: the job" in drafted.drillctl("recheck", cases["percent"].folder / "record.json")
+    record = cases["percent"].folder / "local/record.json"
+    assert "failed: Mistakes / percent: the job" in drafted.drillctl("recheck", record)
 
 
 def test_each_site_has_a_probe_that_reaches_its_app_or_is_named(drafted):

@@ -68,7 +68,8 @@ def test_a_failure_explains_itself(project, cases):
     assert case["probeFailedSeconds"]["app"] >= 10
     project.drillctl("report", "--out", "../report.html")
     page = (project.folder / "../report.html").read_text()
-    assert "probe app failed for about" in page and "these are the notes:" in page and "longest gap of" in page
+    assert "probe app failed for about" in page and "longest gap of" in page
+    assert "local/output.log" in page and "these are the notes:" not in page
 
 
 def test_a_loss_budget_that_production_cannot_keep_gets_a_warning(project):
@@ -78,10 +79,9 @@ def test_a_loss_budget_that_production_cannot_keep_gets_a_warning(project):
 
 def test_no_secret_is_sealed_into_the_evidence(project, cases):
     case = cases["secrets are printed"]
-    assert case["result"] == "passed" and "a Vault token was removed" in case.notes
-    journal, ledger = ((case.folder / name).read_text() for name in ("journal.jsonl", "ledger.jsonl"))
-    assert "[redacted:password] [redacted:a Vault token]" in journal and "the-second-password" not in journal
-    assert "[redacted:password]" in ledger and "the-first-password" not in ledger
+    assert case["result"] == "passed" and "[redacted:password] [redacted:a Vault token]" in case.output
+    for file in filter(Path.is_file, case.folder.rglob("*")):
+        assert "the-first-password" not in file.read_text() and "the-second-password" not in file.read_text(), file
 
 
 def test_all_of_that_evidence_verifies(project):

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -20,7 +21,9 @@ class Case:
 
     @property
     def verdict(self):
-        return json.loads((self.folder / "verdict.json").read_text())
+        """The verdict as the terminal has shown it, with what programs have printed."""
+        full = self.folder / "local/full-verdict.json"
+        return json.loads((full if full.exists() else self.folder / "verdict.json").read_text())
 
     def __getitem__(self, key):
         return self.verdict.get(key)
@@ -38,9 +41,16 @@ class Case:
         return " ".join(self["notes"] or [])
 
     @property
+    def output(self):
+        log = self.folder / "local/output.log"
+        return log.read_text() if log.exists() else ""
+
+    @property
     def logs(self):
-        events = map(json.loads, (self.folder / "journal.jsonl").read_text().splitlines())
-        return {one.get("of", one["machine"]): one["text"] for one in events if one["kind"] == "logged"}
+        """The logs of machines and services, by whose they are."""
+        _, *parts = re.split(r"(?m)^==> (.*) <==\n", self.output)
+        titles = [re.fullmatch(r"log of (\S+)|(.*), from (?:\S+|the \w+.*)", title) for title in parts[::2]]
+        return {title[1] or title[2]: text[:-1] for title, text in zip(titles, parts[1::2], strict=True) if title}
 
 
 class Project:

@@ -40,7 +40,9 @@ struct ChangeBlameTests {
             name: "unit web.service on box", shortName: "web.service", hasDied: true,
             output: "Fatal: bad port\nbye")
         let found = objection(to: "Job for web.service failed", broken: [unit])
-        #expect(found.explanation.facts.first == "unit web.service on box has failed: Fatal: bad port")
+        #expect(
+            found.explanation.facts.first == "unit web.service on box has failed: "
+                + "Fatal: bad port".asQuote)
         #expect(found.wait == nil && objection(to: "no answer").wait != nil)
     }
 
@@ -48,7 +50,7 @@ struct ChangeBlameTests {
         let failure = ChangeFailure(
             DrillError("no answer"), isOfAStep: true, broken: [], failingProbes: ["web: bad certificate"],
             wait: nil)
-        #expect(failure.facts == ["no answer", "this probe fails too: web: bad certificate"])
+        #expect(failure.facts == ["no answer".asQuote, "this probe fails too: web: bad certificate"])
     }
 
     @Test func `the last error is not a remark in a quoted log, or the end of a long hint`() {

@@ -12,6 +12,8 @@ import Testing
     func isToldWithWhatWasSeen(seen: String, words: String?) {
         let vault = ParityObservation(component: "Vault", prod: "in k3s", expected: "2.7.2", observed: seen)
         let k3s = ParityObservation(component: "k3s", prod: "v1.34.3+k3s1", expected: nil, observed: nil)
-        #expect(Inspection.Parity(observations: [k3s, vault], substitutions: []).drift == words)
+        #expect(
+            Inspection.Parity(observations: [k3s, vault], substitutions: []).drift?.withoutQuoteMarks == words
+        )
     }
 }

@@ -44,8 +44,8 @@ struct ProbeMonitorTests {
         task.cancel()
         #expect(
             await task.value == [
-                ProbeFailure(probe: "site", from: 0, to: 2, seen: "down 0"),
-                ProbeFailure(probe: "site", from: 4, to: 6, seen: "down 4"),
+                ProbeFailure(probe: "site", from: 0, to: 2, seen: "down 0".asQuote),
+                ProbeFailure(probe: "site", from: 4, to: 6, seen: "down 4".asQuote),
             ])
     }
 }

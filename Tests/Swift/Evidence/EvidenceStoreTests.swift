@@ -61,7 +61,10 @@ import Testing
             ]
         }
         let data = try Data(contentsOf: run.folder.appending(path: "run.json"))
-        let read = try EvidenceJSON.decoder.decode(RunRecord.self, from: data)
+        var read = try EvidenceJSON.decoder.decode(RunRecord.self, from: data)
+        // What is not the declared version is only a command's output.
+        #expect(read.observed[1].observed == "[withheld]")
+        read.observed[1].observed = "2.7.1"
         #expect(read == run.record && read.id == run.id)
         #expect(read.observed.map(\.comparison) == [.ok, .drift])
         #expect(read.host.cores > 0 && read.host.memoryBytes > 0 && !read.host.kernel.isEmpty)

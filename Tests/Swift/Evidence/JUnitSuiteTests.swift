@@ -23,7 +23,9 @@ struct JUnitSuiteTests {
 
     @Test func `reasons and output have no secret`() {
         var suite = JUnitSuite("run")
-        suite.add("case", of: "drill", .failure, reasons: ["TOKEN=hunter"], output: "password: hunter")
-        #expect(suite.text.contains("TOKEN=") && !suite.text.contains("hunter"))
+        suite.add(
+            "case", of: "drill", .failure, reasons: ["it says \("hunter".asQuote)"],
+            output: "https://app:hunter@db")
+        #expect(suite.text.contains("it says [withheld]") && !suite.text.contains("hunter"))
     }
 }

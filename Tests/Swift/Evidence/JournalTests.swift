@@ -36,12 +36,11 @@ import Testing
         .verdict(.init(result: .failed, reason: "CLUSTER_RECOVERY.md:52 exited 1")),
     ]
 
-    @Test func `reads back every kind of entry`() throws {
+    @Test func `reads back every kind of entry, without its output`() throws {
         #expect(Set(Self.entries.map(\.kind)) == Set(JournalEntry.Kind.allCases))
-        let events = try Self.entries.map { try journal.record($0) }
+        for entry in Self.entries { try journal.record(entry) }
         let contents = try Journal.read(url)
-        #expect(contents.events == events)
-        #expect(contents.events.map(\.entry) == Self.entries)
+        #expect(contents.events.map(\.entry) == Self.entries.compactMap(\.withoutOutput))
         #expect(contents.tornTail == nil)
     }
 

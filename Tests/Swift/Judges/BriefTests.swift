@@ -30,8 +30,9 @@ struct BriefTests {
 
     @Test func `an error keeps its parts in a sentence, whatever a program has printed`() {
         let error: any Error = DrillError("no answer", lastSeen: "a; next: b", next: "start it")
+        let explanation: Explanation = "not healthy: \(error)"
         #expect(
-            "not healthy: \(error)"
+            explanation.map(\.withoutQuoteMarks)
                 == Explanation(["not healthy: no answer", "last seen: a; next: b"], next: "start it"))
     }
 }

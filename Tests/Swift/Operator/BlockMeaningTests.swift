@@ -138,7 +138,7 @@ import Testing
                 let result = try await shell.run(step, deadline: .seconds(60))
                 #expect(
                     StepFailure.of(step, result, turn: nil)
-                        == StepFailure(line: 8, facts: ["unset_thing: unbound variable"]))
+                        == StepFailure(line: 8, facts: ["unset_thing: unbound variable".asQuote]))
                 await #expect(throws: OperatorError.self) {
                     try await shell.run(step, deadline: .seconds(60))
                 }

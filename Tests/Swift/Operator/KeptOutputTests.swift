@@ -32,8 +32,8 @@ import Testing
     private static let known = "QZJ7WQ9ZJW7QQZ9JWZ7Q9JJZW7Q9"
     /// Secrets, each with what is printed before it; they have only characters that the rest of the output lacks.
     private static let secrets = [
-        ("", known), ("DB_PASSWORD=", "QJ7ZQJ9ZQ7JZ9QJZ"), ("ghp_", String(repeating: "QZ7", count: 12)),
-        ("- name: db_token\n  value: ", "JQ9ZJQ7ZJ"), (#""password": ""#, "QJZ 7QJ Z9Q JZQ"),
+        ("", known), ("DB_PASSWORD=", known), ("ghp_", String(repeating: "QZ7", count: 12)),
+        ("Authorization: Bearer ", "JQ9ZJQ7ZJ"), ("hvs.", String(repeating: "QJZ7", count: 6)),
         ("-----BEGIN EC PRIVATE KEY-----\n", String(repeating: "QZJ7QZJ9QZJ7QZJ9\n", count: 100)),
     ]
 

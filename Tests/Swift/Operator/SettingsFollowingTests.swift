@@ -221,7 +221,9 @@ import Testing
             blocks("echo pi3 >node", "ssh {{ node }}\necho $WHO\nexit", "rm node; echo {{ node }}"),
             "{reading: wide, values: {node: {run: cat node}}}")
         #expect(outcome.steps.map(\.stdout) == ["", "pi@pi3\n", "pi3\n"])
-        #expect(outcome.steps.last?.command.hasPrefix("# node is pi3, the output of: cat node\n") == true)
+        #expect(
+            outcome.steps.last?.command.hasPrefix("# node is \("pi3".asQuote), the output of: cat node\n")
+                == true)
     }
 
     @Test(arguments: [

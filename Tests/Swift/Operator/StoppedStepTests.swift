@@ -1,3 +1,4 @@
+import Basics
 import Testing
 
 @testable import Operator
@@ -13,7 +14,9 @@ import Testing
         let step = try await last("n=0\n\(loop)\necho never", within: 6)
         #expect(step.failedLine == 9 && !step.wasAdvancing && step.strictness == nil)
         #expect(step.facts?[1] == "it was waiting in `\(loop)`")
-        #expect(step.facts?[2].wholeMatch(of: /it kept printing `try \d+: no route to host`/) != nil)
+        #expect(
+            step.facts?[2].withoutQuoteMarks.wholeMatch(of: /it kept printing `try \d+: no route to host`/)
+                != nil)
     }
 
     @Test func `new output is progress`() async throws {

@@ -132,7 +132,8 @@ struct ImagesTests {
     ])
     func `a wrong entry is named by its line`(images: String, words: String) throws {
         let error = #expect(throws: (any Error).self) { try repository(images: images).profile() }
-        #expect("\(error!)".hasPrefix("profile.yml:5") && "\(error!)".contains(words), "\(error!)")
+        let said = String(describing: error!)
+        #expect(said.hasPrefix("profile.yml:5") && said.contains(words), "\(said)")
     }
 
     @Test func `an edit of the drills builds nothing, and a verdict is bound to all that a build gets`()

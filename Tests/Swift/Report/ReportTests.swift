@@ -31,11 +31,11 @@ import Testing
     @Test func removesSecretsThatAnOlderReleaseHasLeftInAJournal() throws {
         let token = "hvs." + String(repeating: "a", count: 24)
         try fixture.edit(fixture.failed.appending(path: "journal.jsonl")) {
-            $0.replace(#""stdout":""#, with: #""stdout":"DB_PASSWORD=hunter \#(token)\n"#)
+            $0.replace(#""stdout":""#, with: #""stdout":"\#(token)\n"#)
         }
         let html = try fixture.html()
-        #expect(html.contains("DB_PASSWORD=[redacted:a secret value] [redacted:a Vault token]"))
-        #expect(!html.contains("hunter") && !html.contains(token))
+        #expect(html.contains("[redacted:a Vault token]"))
+        #expect(!html.contains(token))
     }
 
     /// A game day has a run for each section, and eight copies of one list of stand-ins would bury the cases.
@@ -70,7 +70,7 @@ import Testing
         #expect(!html.unicodeScalars.contains(where: isControl))
     }
 
-    @Test func showsWhatTheMachinesHadLogged() throws {
+    @Test func namesTheLocalLogAndQuotesNothingOfIt() throws {
         let run = try fixture.store.openRun(RunRecord())
         var verdict = Verdict(drill: "NodeKill", case: "pi2")
         let one = try run.beginCase(verdict, redactor: Redactor(["share-1": "opensesame"]))
@@ -78,8 +78,9 @@ import Testing
         verdict.result = .failed
         try one.finish(verdict)
         let html = try RunReport(runs: [run.id], in: fixture.store).html()
-        #expect(html.contains("Last log lines of pi2"))
-        #expect(html.contains("<pre>bao[7]: &lt;panic&gt;\nat [redacted:share-1]</pre>"))
+        #expect(html.contains("\(run.id)/NodeKill/pi2/local/output.log") && !html.contains("panic"))
+        let log = try String(contentsOf: LocalFiles(ofCase: one.folder).log, encoding: .utf8)
+        #expect(log.hasPrefix("==> log of pi2 <==\nbao[7]: <panic>\nat [redacted:share-1]\n"))
     }
 
     @Test func needsNothingBesideIt() throws {

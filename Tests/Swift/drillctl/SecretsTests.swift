@@ -29,7 +29,7 @@ import Testing
         let ended = try await program.run(["secrets"])
         #expect(ended.exit == 0)
         #expect(
-            ended.out.hasPrefix("searched 3 files for 8 known secrets, ")
+            ended.out.hasPrefix("searched 6 files for 8 known secrets ")
                 && ended.out.hasSuffix(": 0 findings\n"))
     }
 
@@ -51,7 +51,7 @@ import Testing
         try run(saying: "not whole")
         let latest = "\(program.scratch)/evidence/latest"
         let followed = try await program.run(["secrets", latest])
-        #expect(followed.exit == 0 && followed.out.hasPrefix("searched 3 files "), "\(followed)")
+        #expect(followed.exit == 0 && followed.out.hasPrefix("searched 6 files "), "\(followed)")
         let empty = "\(program.scratch)/empty"
         try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: false)
         let refused = try await program.run(["secrets", latest, empty])

@@ -21,7 +21,7 @@ import Testing
         let ended = try await trace("\(Self.wall) \(Self.curl); true")
         #expect(ended.exit == 0, "\(ended)")
         #expect(ended.out.contains("inside: 0 IP calls outside"))
-        #expect(ended.out.contains(/searched 1 file for 8 known secrets, .*: 0 findings/))
+        #expect(ended.out.contains(/searched 1 file for 8 known secrets .*: 0 findings/))
     }
 
     @Test("What speaks IP outside is told with process, call and address, even when the command succeeds")

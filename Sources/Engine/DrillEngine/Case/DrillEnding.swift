@@ -1,3 +1,4 @@
+package import Basics
 import Evidence
 import Judges
 
@@ -19,6 +20,12 @@ public enum DrillEnding: Error, CustomStringConvertible {
         case .failed(let reason), .unproven(let reason): reason
         }
     }
+}
+
+extension DrillEnding: Explained {
+    package var explanation: Explanation { Explanation([description]) }
+    /// Its quotes were marked when it was made.
+    package var explanationWithQuotes: Explanation { explanation }
 }
 
 extension Objection {

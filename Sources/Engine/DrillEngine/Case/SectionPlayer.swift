@@ -20,7 +20,7 @@ struct SectionPlayer: Sendable {
     let say: @Sendable (String) -> Void
     /// Wrong values that the simulated operator types in place of secrets, by the secret's name; only tests set this.
     var slips: [String: String] = [:]
-    /// Receives the steps' output in place of the journal if it may quote a backup of production; otherwise nil.
+    /// Receives the steps' output in place of the local log if it may quote a backup of production; otherwise nil.
     var backupOutput: BackupOutput?
     /// A check that must succeed before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}

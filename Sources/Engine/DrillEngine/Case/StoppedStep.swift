@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import DrillLab
 import Judges
@@ -34,6 +35,6 @@ struct StoppedStep {
         guard hasWaited else { return (Explanation([]), false) }
         let pods = await system.pendingPods(since: secondsSinceSectionBegan)
         let next = "The step was still making progress. If it needs more time, set the drill's `stepTimeout`."
-        return (Explanation(pods, next: step.wasAdvancing ? next : nil), false)
+        return (Explanation(pods.map(\.asQuote), next: step.wasAdvancing ? next : nil), false)
     }
 }

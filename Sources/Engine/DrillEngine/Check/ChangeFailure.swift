@@ -28,11 +28,11 @@ package struct ChangeFailure: Sendable {
         self.broken = broken
         lacksOperator = (error as? Unhealthy)?.lacksOperator == true
         let explanation: Explanation = "\(error)"
-        self.error = explanation.lines.joined(separator: "\n")
+        self.error = explanation.lines.joined(separator: "\n").withoutQuoteMarks
         // If a service has died, more time would not have helped, so the verdict must not blame a busy host.
         let hasDeadService = broken.contains(where: \.hasDied)
         self.wait = hasDeadService ? nil : wait
-        let errorLines = (error as? DrillError)?.headline.map { [$0] } ?? explanation.lines
+        let errorLines = (error as? DrillError)?.quotedHeadline.map { [$0] } ?? explanation.lines
         let probeFacts = failingProbes.prefix(Self.maxNamedServices).map { "this probe fails too: \($0)" }
         facts = Self.causesFirst(errorLines: errorLines, broken: broken, isOfAStep: isOfAStep) + probeFacts
     }
@@ -85,7 +85,7 @@ extension CaseContext {
             _ = try await system.becomesHealthy(within: .zero)
             return []
         } catch {
-            return (error as? Unhealthy)?.explanation.facts.map(evidence.journal.redact) ?? []
+            return (error as? Unhealthy)?.explanationWithQuotes.facts.map(evidence.journal.redact) ?? []
         }
     }
 }

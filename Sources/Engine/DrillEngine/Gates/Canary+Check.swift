@@ -13,7 +13,7 @@ extension Canary {
             guard let seen = try? await probe.check(in: testbed) else { continue }
             throw DrillEnding.unproven(
                 "link \"\(name)\" already succeeds before the runbook is followed, so it cannot show "
-                    + "that the runbook works; seen: \(seen)")
+                    + "that the runbook works; seen: \(seen.asQuote)")
         }
 
         // A wrong name often shows only in a later step's wait, so the links are checked after a failed step too.
@@ -36,9 +36,9 @@ extension Canary {
                 let seen = try await eventually(
                     name, within: within * testbed.slowdown, every: probe.interval * testbed.slowdown
                 ) { try await probe.check(in: testbed) }
-                await run.record("link \"\(name)\"", holds: true, seen: seen)
+                await run.record("link \"\(name)\"", holds: true, seen: seen.asQuote)
             } catch let error as WaitError {
-                await run.record("link \"\(name)\"", holds: false, seen: error.lastSeen)
+                await run.record("link \"\(name)\"", holds: false, seen: error.lastSeen.asQuote)
                 let later = links.dropFirst(index + 1).map(\.name).joined(separator: ", ")
                 if !later.isEmpty { await run.note("Not checked after the broken link: \(later).") }
                 return

@@ -1,3 +1,4 @@
+import Basics
 package import DrillLab
 import DrillManifest
 import Evidence
@@ -39,7 +40,11 @@ package struct Parity: Sendable {
                 "Nothing was compared with production itself, so this is unproven for `drillctl gate`. Name its facts in `gates.Parity.prod`."
             )
         }
-        for check in checks { await run.record(check.name, holds: check.holds, seen: check.seen) }
+        let undeclared = run.observed.filter { $0.comparison == .drift }.compactMap(\.observed)
+        for check in checks {
+            let seen = undeclared.contains(where: check.seen.contains) ? check.seen.asQuote : check.seen
+            await run.record(check.name, holds: check.holds, seen: seen)
+        }
     }
 
     /// A check for each component that the lab has; one that is declared as absent has nothing to observe.

@@ -18,7 +18,9 @@ extension CaseContext {
         return services.compactMap { service in
             guard var status = service.status, dead.contains(service.name) else { return service.status }
             status.state = .died
-            status.error = broken.first { $0.name == service.name }.flatMap { LastError.of($0.output) }
+            status.error = broken.first { $0.name == service.name }.flatMap {
+                LastError.of($0.output)?.asQuote
+            }
             return status
         }
     }

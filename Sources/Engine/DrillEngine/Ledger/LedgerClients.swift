@@ -210,36 +210,6 @@ package final class LedgerClients: Sendable {
         }
     }
 
-    /// Removes the lab's output, such as error messages, from the file of recorded writes.
-    ///
-    /// After a restore of a production backup, that output may contain real data. The clients' test data is kept, so the
-    /// ledger can still be judged. Call this only after the clients have ended.
-    func withholdOutput() throws {
-        guard let data = FileManager.default.contents(atPath: journal.path) else { return }
-        var cleanedJournal = Data()
-        var testDataPrefix = ""
-        for bytes in data.split(separator: UInt8(ascii: "\n")) {
-            guard let line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
-            // Only the line that a client logs when it starts has the prefix, from which the test values are computed.
-            testDataPrefix = line.prefix ?? testDataPrefix
-            cleanedJournal += try Self.withoutLabOutput(line, testDataPrefix: testDataPrefix).encoded()
-        }
-        try cleanedJournal.write(to: journal)
-    }
-
-    private static func withoutLabOutput(_ line: LedgerLine, testDataPrefix: String) -> LedgerLine {
-        var cleaned = line
-        // The `detail` of `began` only says whether the client writes or reads. Any other may quote the lab.
-        let mayQuoteLab = line.detail != nil && line.event != .began
-        if mayQuoteLab { cleaned.detail = CaseRecord.withheld }
-        if let content = line.content {
-            let testData = LedgerContent.of(
-                store: line.store ?? "", prefix: testDataPrefix, number: line.number ?? 0)
-            if content != testData { cleaned.content = CaseRecord.withheld }
-        }
-        return cleaned
-    }
-
     /// A store whose last write has failed will probably not answer, so it gets less time.
     private func shortenReadTimeouts() throws {
         let stores = try LedgerJournal(contentsOf: journal.path).stores

@@ -1,3 +1,4 @@
+import Basics
 import Evidence
 import Judges
 import Operator
@@ -15,7 +16,7 @@ extension CaseRecord {
             for line in lines where line.hasPrefix("sandbox ") {
                 guard let match = line.wholeMatch(of: /sandbox (warning|note): (.+)/) else { continue }
                 let (_, severity, words) = match.output
-                let sentence = "\(outcome.file):\(step.line): \(words)"
+                let sentence = "\(outcome.file):\(step.line): \(words.asQuote)"
                 if severity == "warning" {
                     doubts.append(.unproven(.section, Explanation([sentence])))
                 } else {

@@ -1,3 +1,4 @@
+import Basics
 import DrillLab
 import DrillManifest
 import Evidence
@@ -70,7 +71,8 @@ struct Confirm: Phase {
         lab.probing.faultIsConfirmed()
         lab.say("the fault is confirmed", seen: seen)
         record.confirmed = moment
-        record.draft.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
+        record.draft.fault = .init(
+            kind: fault.kind, target: fault.target, confirmed: true, seen: seen.asQuote)
         try await workBeforeSection(confirmedAt: moment, in: lab, &record)
     }
 

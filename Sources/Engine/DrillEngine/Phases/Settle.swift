@@ -53,7 +53,7 @@ struct Settle: Phase {
             throw Objection(ending, cause: .faultRemains)
         }
         if case .unknown(let reason) = end {
-            record.doubts.append(.unproven(.faultRemains, Explanation([reason])))
+            record.doubts.append(.unproven(.faultRemains, Explanation([reason.asQuote])))
         }
         if case .noted(let note) = end { record.note(quoting: note) }
         return end
@@ -84,7 +84,7 @@ struct Settle: Phase {
         let lost = await lostData(in: lab, record)
         // The advice is for a check that may be wrong, but lost data shows that it is right.
         let advice = lost.isEmpty ? remains.next : nil
-        let signs = Explanation(lost + [remains.sign], next: advice)
+        let signs = Explanation(lost + [remains.sign.asQuote], next: advice)
         return .failed(.faultRemains, "\(FaultRemains.words): \(signs)", after: wait)
     }
 
@@ -182,7 +182,7 @@ struct Settle: Phase {
         do { try await lab.clients.awaitAcknowledgedWrites(since: moment) } catch let error as WaitError {
             let wait = lab.wait(since: began)
             throw Objection.failed(
-                cause, "\(complaint): \(Explanation(await hint()) + error.explanation)",
+                cause, "\(complaint): \(Explanation(await hint()) + error.quotingOutput)",
                 withoutOutput: "a store accepts no writes after the recovery", after: wait)
         }
     }

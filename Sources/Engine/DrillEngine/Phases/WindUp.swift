@@ -1,3 +1,4 @@
+import Basics
 import DrillLab
 import Evidence
 import Judges
@@ -14,7 +15,7 @@ struct WindUp: Phase {
         await addLikelyCauses(in: lab, &record)
         await readBackIfEndedEarly(in: lab, &record)
         await lab.clients.abandon()
-        if record.mayQuoteBackup { try lab.clients.withholdOutput() }
+        if record.mayQuoteBackup { try lab.evidence.withholdOutputOfLedger(isLogged: false) }
         await lab.host.complete(&record.host)
         for shortage in lab.system.sandbox.memoryShortages { record.draft.note("\(shortage).") }
         // The case may have created new secrets, which the logs must hide.
@@ -34,8 +35,9 @@ struct WindUp: Phase {
         guard let ending = record.ending, ending.result == .failed, let confirmedAt = record.confirmed,
             !record.mayQuoteBackup
         else { return }
-        for cause in await lab.system.likelyCauses(of: ending.reason, since: lab.now - confirmedAt) {
-            record.draft.advise(cause)
+        let failure = ending.reason.withoutQuoteMarks
+        for cause in await lab.system.likelyCauses(of: failure, since: lab.now - confirmedAt) {
+            record.draft.advise(cause.asQuote)
         }
     }
 

@@ -21,7 +21,7 @@ struct Inspection: Sendable {
         var versions: [String: String] {
             var versions: [String: String] = [:]
             for observation in observations where versions[observation.component] == nil {
-                versions[observation.component] = observation.observed
+                versions[observation.component] = observation.seen
             }
             return versions
         }
@@ -31,7 +31,7 @@ struct Inspection: Sendable {
             let differing = observations.filter { $0.comparison == .drift }
             guard !differing.isEmpty else { return nil }
             let descriptions = differing.map { drift in
-                "\(drift.component) is declared \(drift.expected ?? "absent"), seen \(drift.observed ?? "nothing")"
+                "\(drift.component) is declared \(drift.expected ?? "absent"), seen \(drift.seen ?? "nothing")"
             }
             return "the lab is not as parity.yml declares: \(descriptions.joined(separator: "; "))"
         }

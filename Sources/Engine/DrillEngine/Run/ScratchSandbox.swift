@@ -1,3 +1,4 @@
+import Basics
 package import DrillLab
 import Evidence
 import Foundation
@@ -83,9 +84,10 @@ package struct ScratchSandbox: Sendable {
             let advice = explanation.next ?? ""
             return "\(failure) (\(whatIsMissing). \(advice))"
         }
-        let causes = await system.likelyCauses(of: failure, since: (journal.elapsed - sectionStart).seconds)
+        let causes = await system.likelyCauses(
+            of: failure.withoutQuoteMarks, since: (journal.elapsed - sectionStart).seconds)
         return failure + causes.map { " (\($0))" }.joined()
     }
 
-    package func redact(_ text: String) -> String { journal.redact(text) }
+    package func redact(_ text: String) -> String { journal.redact(text.withoutQuoteMarks) }
 }

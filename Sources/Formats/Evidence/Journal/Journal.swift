@@ -8,11 +8,12 @@ import Synchronization
 /// Each line is written whole with one `write(2)`, so a killed process loses nothing that was recorded. The lines that
 /// decide the verdict (inject, confirmed, whole, ledger, verdict) are also flushed with `fdatasync`, to survive a power
 /// cut of the host. The others are not, because a flush takes milliseconds and many lines are written each second.
-/// Every string passes through the redactor; a journal cannot be written without one. It is safe for concurrent use.
+/// What a step or a program has printed goes to the local log instead. It is safe for concurrent use.
 package final class Journal: Sendable {
     /// The file.
     package let url: URL
 
+    let local: LocalFiles
     private let descriptor: Int32
     private let secrets: Mutex<Redactor>
     private let clockStart = ContinuousClock.now
@@ -34,6 +35,7 @@ package final class Journal: Sendable {
     init(descriptor: Int32, url: URL, redactor: Redactor) {
         self.descriptor = descriptor
         self.url = url
+        local = LocalFiles(ofCase: url.deletingLastPathComponent())
         secrets = Mutex(redactor)
         state = Mutex(State())
     }
@@ -46,7 +48,11 @@ package final class Journal: Sendable {
     package func learn(_ more: [String: String]) throws { try secrets.withLock { $0 = try $0.adding(more) } }
 
     /// Cleans a text for the terminal of this journal's secrets and of anything that looks like a secret.
-    package func redact(_ text: String) -> String { redactor.redact(text) }
+    package func redact(_ text: String) -> String { redactor.redact(text).withoutSecrets }
+
+    func log(_ output: String, titled title: String) {
+        local.append(redact(output.withoutQuoteMarks), titled: redact(title.withoutControls))
+    }
 
     /// The time since the journal began, from which each event's `at` is taken.
     package var elapsed: Duration { ContinuousClock.now - clockStart }
@@ -56,7 +62,11 @@ package final class Journal: Sendable {
     /// If the line cannot be written whole, what was written of it is removed again, and an error is thrown.
     @discardableResult
     package func record(_ entry: JournalEntry) throws -> JournalEvent {
-        let payload = redactor.redact(try EvidenceJSON.tree(entry.payload))
+        if let (title, text) = entry.output { log(text, titled: title) }
+        guard let kept = entry.withoutOutput else {
+            return JournalEvent(n: state.withLock(\.lines), t: .now, at: elapsed.seconds, entry: entry)
+        }
+        let payload = try redactor.evidence(of: kept.payload)
         guard case .object(var fields) = payload else { preconditionFailure("payloads are JSON objects") }
         let event = try state.withLock { state in
             // Time and number are taken together, so that time never runs backwards down the file.

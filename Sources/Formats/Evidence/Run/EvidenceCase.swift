@@ -1,5 +1,6 @@
 package import Basics
 package import Foundation
+import Ledger
 
 /// One case's evidence, open for writing: its journal, its verdict, and its two entries in the chain.
 package final class EvidenceCase: Sendable {
@@ -55,21 +56,39 @@ package final class EvidenceCase: Sendable {
         }
     }
 
-    /// Writes the data that the verdict was judged from to `record.json`, without secrets; the chain does not cover it.
+    /// Writes the data that the verdict was judged from to the local `record.json`, without known secrets.
     package func keep(record: some Encodable) throws {
-        let scan = SecretScan(knowing: journal.redactor)
-        func isClean(_ data: Data) -> Bool {
-            scan.findings(in: String(decoding: data, as: UTF8.self), of: CaseFiles.record).isEmpty
+        var data = try EvidenceJSON.line.encode(record)
+        // Redacting a large record is slow, and seldom needed.
+        let text = String(decoding: data, as: UTF8.self)
+        if !SecretScan(knowing: journal.redactor).findings(in: text, of: CaseFiles.record).isEmpty {
+            data = try journal.redactor.redact(json: data)
         }
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = .withoutEscapingSlashes
-        var data = try encoder.encode(record)
-        if !isClean(data) {
-            data = try encoder.encode(
-                journal.redactor.redact(JSONDecoder().decode(JSONValue.self, from: data)))
-            guard isClean(data) else { throw DrillError("a part of it looks like a secret") }
+        try journal.local.write(data, to: journal.local.record)
+    }
+
+    /// Removes what the stores have answered from the ledger, which is then judged as before; the clients must have ended.
+    ///
+    /// - Parameter isLogged: Whether their errors go to the local log.
+    package func withholdOutputOfLedger(isLogged: Bool) throws {
+        var prefix = ""
+        var errors: [String] = []
+        try rewrite(folder.appending(path: CaseFiles.ledger)) { data in
+            // A damaged line stays damaged, so that the ledger does not seem sound.
+            guard var line = try? EvidenceJSON.decoder.decode(LedgerLine.self, from: data) else {
+                return Data(String.withheld.utf8)
+            }
+            prefix = line.prefix ?? prefix
+            // The `detail` of `began` only says whether the client writes or reads.
+            if let detail = line.detail, line.event != .began {
+                errors.append("\(line.store ?? "the client"): \(detail)")
+                line.detail = .withheld
+            }
+            let written = LedgerContent.of(store: line.store ?? "", prefix: prefix, number: line.number ?? 0)
+            if let content = line.content, content != written { line.content = .withheld }
+            return try EvidenceJSON.line.encode(line)
         }
-        try Files.replace(folder.appending(path: CaseFiles.record), with: data)
+        if isLogged { journal.log(errors.distinct.joined(separator: "\n"), titled: "errors of the clients") }
     }
 
     /// The file of the verdict, `verdict.json`.
@@ -81,7 +100,7 @@ package final class EvidenceCase: Sendable {
     /// and write nothing more into the case's folder, because the entry holds the digests of its files. If the entry cannot
     /// be made, the verdict's file is changed to unproven, or removed.
     ///
-    /// - Returns: The verdict as it was written, without secrets, so that it can be printed.
+    /// - Returns: The verdict with its quotes and without secrets, for the terminal.
     @discardableResult
     package func finish(_ verdict: Verdict) throws -> Verdict {
         var verdict = verdict
@@ -89,14 +108,15 @@ package final class EvidenceCase: Sendable {
         verdict.mutation = verdict.mutation ?? mutation
         let event = try journal.record(.verdict(.init(result: verdict.result, reason: verdict.reason)))
         verdict.finished = verdict.finished ?? event.t
-        verdict = try withoutSecrets(verdict)
+        try withholdOutputOfLedger(isLogged: true)
+        try removeLateSecrets()
         let written = try Self.write(verdict, journal.redactor, to: folder)
         do {
             try book.end(written, in: folder, begun: begun)
-            return written
+            return (try? keepLocally(verdict)) ?? written
         } catch {
             verdict.result = .unproven
-            verdict.explain("its result could not be recorded in the chain: \(error)")
+            verdict.explain("its result could not be recorded in the chain: \(String(describing: error))")
             verdict.survey?.factsInReason = nil
             // On a full disk this write may fail too; a case without a verdict also counts as unproven.
             if (try? Self.write(verdict, journal.redactor, to: folder)) == nil {
@@ -106,23 +126,38 @@ package final class EvidenceCase: Sendable {
         }
     }
 
-    /// Removes secrets from journal, ledger and verdict; the returned verdict has a note if unknown secrets were found.
-    private func withoutSecrets(_ verdict: Verdict) throws -> Verdict {
-        var search = LastSearch(knowing: journal.redactor)
-        try search.clean(journal: journal.url)
-        try search.clean(ledger: folder.appending(path: CaseFiles.ledger))
-        var cleaned = try search.clean(verdict)
-        if !search.lookalikes.isEmpty {
-            cleaned.note(
-                "What looks like \(search.lookalikes.sorted().joined(separator: " and ")) was removed from the "
-                    + "evidence. See which command prints it.")
+    /// Removes a secret that one step has printed, and only a later one has stored.
+    private func removeLateSecrets() throws {
+        let redactor = journal.redactor
+        try rewrite(journal.url) { line in
+            try EvidenceJSON.line.encode(
+                redactor.evidence(of: EvidenceJSON.decoder.decode(JSONValue.self, from: line)))
         }
-        return cleaned
+        guard let log = try? String(contentsOf: journal.local.log, encoding: .utf8) else { return }
+        let cleaned = redactor.redact(log)
+        if cleaned != log { try journal.local.write(Data(cleaned.utf8), to: journal.local.log) }
     }
 
-    /// Writes a verdict without its secrets; returns what was written.
+    /// Replaces each line of a file; does nothing if the file does not exist.
+    private func rewrite(_ file: URL, _ change: (Data) throws -> Data) throws {
+        guard FileManager.default.fileExists(atPath: file.path) else { return }
+        let newline = UInt8(ascii: "\n")
+        let lines = try Data(contentsOf: file).split(separator: newline, omittingEmptySubsequences: false)
+        let changed = try lines.map { $0.isEmpty ? $0 : try change(Data($0)) }
+        if changed != lines { try Files.replace(file, with: Data(changed.joined(separator: [newline]))) }
+    }
+
+    private func keepLocally(_ verdict: Verdict) throws -> Verdict {
+        let quoting = (verdict.checks ?? []).map { "\($0.name): \($0.seen)" } + (verdict.notes ?? [])
+        journal.log(quoting.filter(\.hasQuote).joined(separator: "\n"), titled: "checks and notes")
+        let data = try EvidenceJSON.pretty.encode(journal.redactor.local(verdict))
+        try? journal.local.write(data, to: journal.local.verdict)
+        return try EvidenceJSON.decoder.decode(Verdict.self, from: data)
+    }
+
+    /// Writes a verdict as evidence keeps it; returns what was written.
     private static func write(_ verdict: Verdict, _ redactor: Redactor, to folder: URL) throws -> Verdict {
-        let data = try EvidenceJSON.pretty.encode(redactor.redact(EvidenceJSON.tree(verdict)))
+        let data = try EvidenceJSON.pretty.encode(redactor.evidence(of: verdict))
         try Files.replace(folder.appending(path: CaseFiles.verdict), with: data)
         return try EvidenceJSON.decoder.decode(Verdict.self, from: data)
     }

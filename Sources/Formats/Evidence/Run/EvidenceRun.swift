@@ -44,7 +44,9 @@ package final class EvidenceRun: Sendable {
             }
             var record = state.record
             change(&record)
-            let cleaned = Redactor.none.redact(try EvidenceJSON.tree(record))
+            var kept = record
+            for index in kept.observed.indices { kept.observed[index].observed = kept.observed[index].seen }
+            let cleaned = try Redactor.none.evidence(of: kept)
             try Files.replace(
                 folder.appending(path: CaseFiles.run), with: EvidenceJSON.pretty.encode(cleaned))
             state.record = record

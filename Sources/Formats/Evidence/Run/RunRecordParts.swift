@@ -1,3 +1,5 @@
+import Basics
+
 /// The accelerator that ran the guests' instructions, and why it was chosen.
 package struct Acceleration: Codable, Sendable, Equatable {
     /// The accelerator that was used, such as `emulation`.
@@ -35,6 +37,9 @@ package struct ParityObservation: Codable, Sendable, Equatable {
     package var observed: String?
     /// Whether ``observed`` equals ``expected``.
     package var comparison: Comparison
+
+    /// ``observed`` for a verdict; anything but the declared version is just what a command has printed.
+    package var seen: String? { comparison == .ok ? observed : observed?.asQuote }
 
     /// Compares the two texts exactly, so the caller must write versions in the same form.
     package init(component: String, prod: String?, expected: String?, observed: String?) {

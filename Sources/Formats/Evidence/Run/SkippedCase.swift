@@ -58,7 +58,7 @@ package struct SkippedCase: Codable, Sendable, Hashable {
     }
 
     static func write(_ cases: [SkippedCase], toRun folder: URL) throws {
-        let cleaned = Redactor.none.redact(try EvidenceJSON.tree(File(cases: cases)))
+        let cleaned = try Redactor.none.evidence(of: File(cases: cases))
         try Files.replace(folder.appending(path: fileName), with: EvidenceJSON.pretty.encode(cleaned))
     }
 }

@@ -2,38 +2,47 @@ package import Basics
 package import Foundation
 
 extension Redactor {
-    /// Redacts every string in a JSON document, where a secret may be escaped.
+    /// Redacts every string in a JSON document, where a secret may be escaped; quotes stay, without their marks.
     package func redact(json: Data) throws -> Data {
-        try JSONEncoder().encode(redact(JSONDecoder().decode(JSONValue.self, from: json)))
+        let value = try JSONDecoder().decode(JSONValue.self, from: json)
+        return try JSONEncoder().encode(value.mapTexts { text, _ in redact(text.withoutQuoteMarks) })
     }
 
-    /// The value with every string in it redacted; verdicts depend on keys and names, so those are treated gently.
-    func redact(_ value: JSONValue, isName: Bool = false) -> JSONValue {
-        switch value {
-        case .null, .bool, .integer, .number: value
-        case .string(let text): .string(isName ? redact(name: text) : redact(text))
-        case .array(let values): .array(values.map { redact($0, isName: isName) })
-        case .object(let fields):
-            .object(
-                Dictionary(
-                    fields.map { (redact(name: $0), redact($1, isName: JSONValue.names.contains($0))) },
-                    uniquingKeysWith: { first, _ in first }))
+    /// A value as evidence keeps it: without quotes, secrets and the queries of addresses.
+    ///
+    /// Each writer of a file that the chain covers gets its content from here.
+    func evidence(of value: any Encodable) throws -> JSONValue {
+        try redact(EvidenceJSON.tree(value)) { $0.withoutQuotes }
+    }
+
+    /// A value as the terminal shows it, with its quotes.
+    func local(_ value: any Encodable) throws -> JSONValue {
+        try redact(EvidenceJSON.tree(value)) { $0.withoutQuoteMarks }
+    }
+
+    private func redact(_ value: JSONValue, quotes: (String) -> String) -> JSONValue {
+        value.mapTexts { text, field in
+            let cleaned = redact(quotes(text))
+            return Self.names.contains(field) ? cleaned : cleaned.withoutQueries
         }
     }
+
+    /// The fields that the gate compares with what the user has written.
+    private static let names: Set = ["profile", "drill", "case", "title", "store", "mayDiffer"]
 }
 
 extension JSONValue {
-    /// The fields by which the gate finds a verdict's case, store and allowances.
-    fileprivate static let names: Set = ["profile", "drill", "case", "section", "store", "mayDiffer"]
-
-    /// Whether a redactor would remove a value behind a secret's name from one of the strings.
-    var hasNamedSecret: Bool {
+    /// The value with other strings and keys; `change` also gets the name of the field that has the string.
+    func mapTexts(in field: String = "", _ change: (_ text: String, _ field: String) -> String) -> JSONValue {
         switch self {
-        case .null, .bool, .integer, .number: false
-        case .string(let text):
-            SecretLook.hasSecretName(text) && !SecretLook.namedValue.places(in: text).isEmpty
-        case .array(let values): values.contains(where: \.hasNamedSecret)
-        case .object(let fields): fields.contains { !Self.names.contains($0) && $1.hasNamedSecret }
+        case .null, .bool, .integer, .number: self
+        case .string(let text): .string(change(text, field))
+        case .array(let values): .array(values.map { $0.mapTexts(in: field, change) })
+        case .object(let fields):
+            .object(
+                Dictionary(
+                    fields.sorted { $0.key < $1.key }.map { (change($0, ""), $1.mapTexts(in: $0, change)) },
+                    uniquingKeysWith: { first, _ in first }))
         }
     }
 }

@@ -17,39 +17,14 @@ package struct SecretScan: Sendable {
         let values = known.occurrences(in: text).map {
             SecretFinding(file: file, line: lines.line(utf8: $0.offset), what: "the secret `\($0.name)`")
         }
-        let forms = SecretLook.wellKnown.flatMap { look in
-            look.places(in: text).map { (line: lines.line(utf16: $0.lowerBound), look: look) }
-        }
-        let explained = Set(values.map(\.line) + forms.map(\.line))
-        let named = Self.linesWithNamedValues(in: text, of: file, lines).filter { !explained.contains($0) }
-        let looks = (forms + named.map { ($0, .namedValue) }).map { line, look in
-            SecretFinding(file: file, line: line, what: "what looks like \(look.what)")
+        let looks = SecretLook.all.flatMap { look in
+            look.places(in: text).map {
+                SecretFinding(
+                    file: file, line: lines.line(utf16: $0.lowerBound), what: "what looks like \(look.what)")
+            }
         }
         var seen: Set<SecretFinding> = []
         return (values + looks).filter { seen.insert($0).inserted }.sorted { $0.line < $1.line }
-    }
-
-    /// Searches only the texts in a file: its own structure, as in `{"token": "healthy"}`, is no secret.
-    private static func linesWithNamedValues(in text: String, of file: String, _ lines: LineCounter) -> [Int]
-    {
-        func hasOne(json: String) -> Bool {
-            guard SecretLook.hasSecretName(json),
-                let value = try? EvidenceJSON.decoder.decode(JSONValue.self, from: Data(json.utf8))
-            else { return false }
-            return value.hasNamedSecret
-        }
-        switch URL(filePath: file).pathExtension {
-        // The report and JUnit are made of the JSON files beside them.
-        case "html", "xml": return []
-        case "json" where (try? JSONSerialization.jsonObject(with: Data(text.utf8))) != nil:
-            return hasOne(json: text) ? [0] : []
-        case "jsonl":
-            guard SecretLook.hasSecretName(text) else { return [] }
-            return text.components(separatedBy: "\n").enumerated().filter { hasOne(json: $1) }.map {
-                $0.0 + 1
-            }
-        default: return SecretLook.namedValue.places(in: text).map { lines.line(utf16: $0.lowerBound) }
-        }
     }
 
     /// The findings in a file or in all files below a folder, their names included; links are not followed.

@@ -1,3 +1,4 @@
+import Basics
 package import Foundation
 
 /// Protects evidence of 1.6.0 and older, where `drills.backupOutput` stored output that may quote a real backup.
@@ -5,9 +6,6 @@ package import Foundation
 /// The chain does not allow such a case to be edited, so its details are dropped whenever it is read, and it is never
 /// published. Scripts/git/send-evidence.sh has the same rule for commits.
 extension Verdict {
-    /// The text that evidence has instead of output that may quote a backup.
-    package static let withheld = "[withheld]"
-
     /// Whether the case's journal in `folder` has output that may quote a real backup.
     package func quotesBackup(in folder: URL) -> Bool {
         guard backups != nil || finished == nil else { return false }
@@ -20,7 +18,7 @@ extension Verdict {
             // The verdict of a case that was killed does not name its backups.
             case .stepStarted(let step) where backups != nil || step.command.contains(/[\s<='"]\/backups\b/):
                 hasReadBackup = true
-            case .stepFinished(let step) where hasReadBackup && step.stdout != Self.withheld: return true
+            case .stepFinished(let step) where hasReadBackup && step.stdout != .withheld: return true
             case .logged where hasReadBackup: return true
             default: break
             }

@@ -12,7 +12,7 @@ package struct VerdictList: Sendable, Equatable {
         @Indirect package private(set) var verdict: Verdict
     }
     /// Every case that was begun.
-    package let cases: [Case]
+    package private(set) var cases: [Case]
     /// The verdict of each case.
     package var verdicts: [Verdict] { cases.map(\.verdict) }
     /// The cases that the run's provider could not run; they have no verdict.
@@ -34,6 +34,18 @@ package struct VerdictList: Sendable, Equatable {
         self.run = run
         cases = [Case(folder: URL(filePath: run), verdict: verdict)]
         skipped = []
+    }
+
+    /// The same list with what programs have printed, if the cases ran on this computer; it is only for the terminal.
+    package var withLocalOutput: VerdictList {
+        var list = self
+        list.cases = cases.map { one in
+            guard let full = try? Verdict(contentsOf: LocalFiles(ofCase: one.folder).verdict),
+                full.finished == one.verdict.finished, full.result == one.verdict.result
+            else { return one }
+            return Case(folder: one.folder, verdict: full)
+        }
+        return list
     }
 
     /// The verdict of one case; one that cannot be read still counts, as unproven.

@@ -1,3 +1,4 @@
+import Basics
 import Evidence
 package import Ledger
 import Runbooks
@@ -127,7 +128,10 @@ package struct LedgerComparison {
                 // The loss is now explained, so `account.complaint` below must not report it again.
                 account.judgement.lost = []
             }
-            if let other = account.complaint { complaints.others.append(other) }
+            if let other = account.complaint {
+                let error = account.judgement.unread ?? ""
+                complaints.others.append(other.asQuote(after: String(other.dropLast(error.count))))
+            }
         }
         return complaints
     }

@@ -50,7 +50,7 @@ package struct CaseRecord: Codable, Sendable {
     /// The git setting with which the user allows output that may quote production's data from a real backup.
     package static let outputSetting = "drills.backupOutput"
     /// The text that replaces output in the evidence if the output may quote a real backup.
-    package static let withheld = Verdict.withheld
+    package static let withheld = String.withheld
 
     /// The unfinished verdict, with the facts that need no judging, such as the fault and the steps.
     @Indirect package var draft: Verdict
@@ -129,8 +129,8 @@ package struct CaseRecord: Codable, Sendable {
     /// A change may also start from such a backup, but it is restored before the first survey.
     package var surveysData: Bool { draft.backups == nil || change != nil }
 
-    /// Returns a text from the lab for use in the evidence, or a placeholder if output is withheld.
-    package func shown(_ text: String) -> String { withholdsOutput ? Self.withheld : text }
+    /// Returns a text from the lab as a quote, or a placeholder if not even the terminal may show it.
+    package func shown(_ text: String) -> String { withholdsOutput ? Self.withheld : text.asQuote }
 
     /// Adds a note that contains output of the lab, unless that output could quote a real backup.
     package mutating func note(quoting sentence: String) {

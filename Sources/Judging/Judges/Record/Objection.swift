@@ -54,6 +54,8 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
 
     package var reason: String { explanation.sentence }
     package var description: String { reason }
+    /// Its quotes were marked when it was made.
+    package var explanationWithQuotes: Explanation { explanation }
 
     /// Returns a copy whose reason begins with the given words, such as `after a boot, `.
     package func led(by words: String) -> Self {

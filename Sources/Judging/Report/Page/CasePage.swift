@@ -47,6 +47,8 @@ struct CasePage {
     let timeline: TimelinePage?
     let transcript: TranscriptPage?
     let logs: [Log]
+    /// The path of the local log below the evidence folder; nil if this computer has none.
+    let localLog: String?
     let problems: [String]
 
     /// One check of a fidelity gate or of an applied change.
@@ -155,6 +157,9 @@ struct CasePage {
         }
         transcript = steps.isEmpty ? nil : TranscriptPage(steps, failing: point, prefix: "case-\(number)")
         logs = one.events.compactMap { if case .logged(let log) = $0.entry { Log(log) } else { nil } }
+        let log = LocalFiles(ofCase: one.folder).log
+        let hasLog = FileManager.default.fileExists(atPath: log.path)
+        localLog = hasLog ? log.pathComponents.suffix(5).joined(separator: "/") : nil
         problems = one.problems
     }
 

@@ -13,11 +13,11 @@ struct Markup: MustacheContentType {
 
     /// The text with its markup escaped, and with visible characters in place of control characters.
     ///
-    /// Secrets are removed again, since an older release may have written the evidence.
+    /// Quotes are dropped. Secrets are removed again, since an older release may have written the evidence.
     static func escape(_ text: String) -> String {
         var safe = String.UnicodeScalarView()
         var previous: Unicode.Scalar?
-        for scalar in text.withoutSecrets.unicodeScalars {
+        for scalar in text.withoutQuotes.withoutSecrets.unicodeScalars {
             // Terminals end lines with CR LF; only the LF is kept.
             if scalar == "\n", previous == "\r" { safe.removeLast() }
             if let entity = entity(of: scalar) {

@@ -38,6 +38,8 @@ struct TranscriptPage {
         isOpen = failing?.step != nil
     }
 
-    /// A stream's text; nil if it is empty, because the template would take an empty text for output.
-    private static func text(_ stream: String) -> String? { stream.isEmpty ? nil : stream.withoutColours }
+    /// A stream's text, which only evidence of 2.0.0 and older has; the template would take an empty text for output.
+    private static func text(_ stream: String) -> String? {
+        stream.isEmpty || stream == .withheld ? nil : stream.withoutColours
+    }
 }

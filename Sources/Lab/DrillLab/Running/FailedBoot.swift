@@ -7,6 +7,9 @@ package struct FailedBoot: Error, Explained, CustomStringConvertible {
     package let names: Set<String>
     package let explanation: Explanation
     package var description: String { explanation.sentence }
+    package var explanationWithQuotes: Explanation {
+        explanation.quotingFacts(after: names.flatMap { ["\($0) has failed: ", "\($0): "] })
+    }
     /// Whether the lab might have become healthy with more time; false if a unit has failed.
     package let isTimeout: Bool
 

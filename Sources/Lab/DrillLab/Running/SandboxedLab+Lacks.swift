@@ -37,14 +37,14 @@ struct SandboxLack {
         }
         if let module = output.firstMatch(of: /resolve module\/action '(.*?)'/)?.1 {
             return Explanation(
-                ["the sandbox's Ansible has no module \(module)"],
+                ["the sandbox's Ansible has no module \(module.asQuote)"],
                 next: "Add its collection to `ansible.requirements`.")
         }
         if let package = reason.firstMatch(
             of: /(?:No package matching '|Unable to locate package )([\w.+-]+)/)?.1
         {
             return Explanation(
-                ["the sandbox does not offer the package \(package)"],
+                ["the sandbox does not offer the package \(package.asQuote)"],
                 next: "If Debian has it, add it to `image.offers`.")
         }
         if let found = reason.firstMatch(
@@ -53,7 +53,7 @@ struct SandboxLack {
             let program = found.1 ?? found.2 ?? found.3, programs?.contains(String(program)) == false
         {
             return Explanation(
-                ["the lab has never had the program \(program)"],
+                ["the lab has never had the program \(program.asQuote)"],
                 next:
                     "If production has it, add it to `image.packages` or to `tools`. Otherwise correct the step."
             )

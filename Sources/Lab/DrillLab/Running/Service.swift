@@ -47,7 +47,8 @@ package struct BrokenService: Decodable, Sendable {
 
     /// A phrase such as `unit nginx.service on web has failed`, followed by the last error in the service's output.
     package var words: String {
-        "\(name) \(hasDied ? "has failed" : "is not ready")" + (LastError.of(output).map { ": \($0)" } ?? "")
+        "\(name) \(hasDied ? "has failed" : "is not ready")"
+            + (LastError.of(output).map { ": \($0.asQuote)" } ?? "")
     }
 
 }

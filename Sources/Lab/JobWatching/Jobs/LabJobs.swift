@@ -86,8 +86,8 @@ package struct LabJobs: Sendable {
 
     /// A job's error, with an explanation if the job failed because the sandbox blocks external servers.
     private static func explained(_ error: String) -> String {
-        guard TaskObstacle(shownBy: error) == .network else { return error }
-        return "\(error) (a sandbox cannot download, so this may work in production)"
+        guard TaskObstacle(shownBy: error) == .network else { return error.asQuote }
+        return "\(error.asQuote) (a sandbox cannot download, so this may work in production)"
     }
 
     /// One store in each database of a server; when the read count of its records rises, the database was dumped.

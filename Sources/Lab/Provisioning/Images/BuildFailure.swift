@@ -34,6 +34,11 @@ package struct BuildFailure: Error, Explained, CustomStringConvertible {
 
     package var description: String { explanation.sentence }
 
+    /// The first two facts name the image and its instruction.
+    package var explanationWithQuotes: Explanation {
+        explanation.quotingFacts(after: Array(explanation.facts.prefix(2)))
+    }
+
     /// What to do about a failure that the source may not have caused; nil if any builder would fail.
     private static func remedy(for output: BuildOutput, gitIgnores: (String) -> Bool) -> String? {
         let text = output.lines.suffix(200).joined(separator: "\n")

@@ -18,6 +18,10 @@ package struct Unhealthy: Error, Explained, CustomStringConvertible {
         description = explanation.sentence
         names = failures.map(\.name)
     }
+
+    package var explanationWithQuotes: Explanation {
+        explanation.quotingFacts(after: names.map { "\($0): " })
+    }
 }
 
 extension Unhealthy {

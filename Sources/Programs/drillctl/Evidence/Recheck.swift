@@ -15,7 +15,7 @@ struct Recheck: ParsableCommand {
             --since. If the verdict allows the loss of writes whose only copy was destroyed, they are \
             reported as lost, but not as an error.
 
-            A case that has not passed also keeps record.json. Name that file to judge the whole case again.
+            A case that has not passed also keeps local/record.json. Name that file to judge the whole case again.
 
             Exits 0 when every store was read back and nothing is lost, duplicated, corrupted or invented, \
             1 otherwise, 2 when the ledger cannot be read.

@@ -12,9 +12,8 @@ struct Secrets: ParsableCommand {
         discussion: """
             Reads every file of the latest run, or the paths that you name. It searches for each secret of \
             every checkpoint in the cache, in plain, base64, hexadecimal, percent-encoded and escaped form. \
-            It also searches for values behind names such as `password`, `token` or `secret`, and for \
-            well-known forms: private keys, age keys, Vault's tokens and shares, tokens of k3s, GitHub and \
-            others, Authorization headers, passwords in URLs. Then checks that only you can read the \
+            It also searches for well-known forms: private keys, age keys, Vault's tokens and shares, tokens of \
+            k3s, GitHub and others, Authorization headers, passwords in URLs. Then checks that only you can read the \
             secret stores of checkpoints and sandboxes. No secret is ever printed.
 
             Exits 0 when nothing is found, 1 when something is, 2 when there is nothing to read or no \

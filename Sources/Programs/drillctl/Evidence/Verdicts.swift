@@ -36,7 +36,7 @@ struct Verdicts: ParsableCommand {
             print(try EvidenceJSON.text(list.verdicts))
         } else {
             // The table has colours of its own, and no other escapes.
-            Swift.print(list.table(color: Output.takesColor), terminator: "")
+            Swift.print(list.withLocalOutput.table(color: Output.takesColor), terminator: "")
         }
         let allPassed = list.verdicts.allSatisfy { $0.result == .passed }
         if list.verdicts.isEmpty || !allPassed { throw ExitStatus.no }

@@ -10,11 +10,15 @@ package enum KnownSecrets {
     package static func add(_ secrets: [String: String]) throws {
         try redactor.withLock { $0 = try $0.adding(secrets) }
     }
+
+    static func removed(from text: String) -> String { redactor.withLock(\.self).withoutKnownSecrets(text) }
 }
 
 extension StringProtocol {
-    /// The text without ``KnownSecrets``, and without what looks like a secret.
-    package var withoutSecrets: String { KnownSecrets.redactor.withLock(\.self).redact(String(self)) }
+    /// The text without ``KnownSecrets``, well-known forms of keys, and the queries of addresses.
+    package var withoutSecrets: String {
+        KnownSecrets.redactor.withLock(\.self).redact(String(self)).withoutQueries
+    }
 
     /// At most the first `length` characters; a text that has to be cut is cleaned first.
     package func cleanPrefix(_ length: Int) -> String {

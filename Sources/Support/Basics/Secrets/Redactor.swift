@@ -51,19 +51,15 @@ package struct Redactor: Sendable {
         patterns.append(pattern)
     }
 
-    /// The text without known secrets, and without what looks like one; all output is cleaned by this function.
-    package func redact(_ text: String) -> String { redact(text, looks: SecretLook.all) }
-
-    /// The same for a name that programs compare, which must stay as it is if it only reads like `token=expired`.
-    package func redact(name: String) -> String { redact(name, looks: SecretLook.wellKnown) }
-
-    private func redact(_ text: String, looks: [SecretLook]) -> String {
+    /// The text without known secrets, and without what looks like one.
+    package func redact(_ text: String) -> String {
         let text = withoutKnownSecrets(text)
-        return SecretLook.mayBeIn(text) ? looks.reduce(text) { $1.removed(from: $0) } : text
+        guard SecretLook.mayBeIn(text) else { return text }
+        return SecretLook.all.reduce(text) { $1.removed(from: $0, leaving: $1.mark) }
     }
 
     /// Overlapping secrets are replaced together, under the name of the longest one.
-    private func withoutKnownSecrets(_ text: String) -> String {
+    func withoutKnownSecrets(_ text: String) -> String {
         guard !patterns.isEmpty else { return text }
         var text = text
         return text.withUTF8 { bytes in

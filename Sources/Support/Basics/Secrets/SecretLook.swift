@@ -27,7 +27,7 @@ package struct SecretLook: Sendable {
     }
 
     /// What takes the place of such a secret.
-    package var mark: String { "[redacted:\(what)]" }
+    var mark: String { "[redacted:\(what)]" }
 
     /// The places of the secrets, in UTF-16 offsets.
     package func places(in text: String) -> [Range<Int>] {
@@ -38,8 +38,8 @@ package struct SecretLook: Sendable {
         }
     }
 
-    /// The text with ``mark`` in place of each secret.
-    func removed(from text: String) -> String {
+    /// The text with `mark` in place of each secret.
+    func removed(from text: String, leaving mark: String) -> String {
         let places = places(in: text)
         guard !places.isEmpty else { return text }
         let units = Array(text.utf16)
@@ -53,12 +53,14 @@ package struct SecretLook: Sendable {
     }
 
     private static let anyOfAll = SecretLook(
-        "any", (wellKnown + [anyName]).map { "(?:\($0.expression.pattern))" }.joined(separator: "|"))
+        "any", all.map { "(?:\($0.expression.pattern))" }.joined(separator: "|"))
 }
 
 extension SecretLook {
-    /// The order matters: of a key that follows a name, ``namedValue`` would take only the first word.
-    package static let all = wellKnown + [namedValue]
+    /// The query of a URL, or of a path if it has a parameter; the punctuation of a sentence after it stays.
+    static let query = SecretLook(
+        "a query",
+        #"(?:https?://[^\s?"'`]*+|/[\w./%~-]*+(?=\?[\w%.-]++=))\?([^\s"'`\x02\x03]*[^\s"'`\x02\x03.,:;)])"#)
 
     /// Matches quotes, also when they are escaped for JSON or for a report's HTML.
     ///
@@ -70,8 +72,8 @@ extension SecretLook {
     private static let value = #"(?!\[redacted:|[$<{*]|&lt;)[^\s\\"']{4}[^\s\\"']*+"#
     private static let keyLine = #"[A-Z0-9 ]{0,20}PRIVATE KEY(?: BLOCK)?-----"#
 
-    /// The forms that are secrets wherever they stand.
-    package static let wellKnown = [
+    /// The forms that are secrets wherever they stand; evidence does not rely on them, since it keeps no output.
+    package static let all = [
         SecretLook(
             "a private key",
             "-----BEGIN \(keyLine)(?:(?s:.{0,8000}?)-----END \(keyLine)|[A-Za-z0-9+/=\\s]*+)"),

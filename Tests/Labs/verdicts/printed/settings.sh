@@ -2,11 +2,8 @@
 # The keys are put together here, so that no scanner of a forge takes them for real ones.
 repeat() { printf "%$2s" '' | tr ' ' "$1"; }
 cat >/etc/app.env <<END
-DB_PASSWORD=MARKER1-of-a-values-file
-AWS_SECRET_ACCESS_KEY=MARKER2$(repeat a 33)
 ghp_MARKER3$(repeat a 29)
 K10$(repeat a 64)::server:MARKER4$(repeat a 25)
 AGE-SECRET-KEY-1MARKER5$(repeat A 51)
 hvs.MARKER6$(repeat a 20)
-FATAL: password authentication failed for user "app"
 END

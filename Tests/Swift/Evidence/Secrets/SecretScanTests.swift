@@ -105,8 +105,6 @@ import Testing
         ("token hvs.CAESIJzTq8abcdefghij", "a Vault token"),
         ("\"s.Gx4vbWq8ZkTzq1LmN7pRs2tU\"", "a Vault token"),
         ("key \(share)", "an unseal share"), ("Unseal Key 1: c2hhcmU=", "an unseal share"),
-        ("PGPASSWORD=hunter22 psql", "a secret value"),
-        (#""PGPASSWORD": "hunter22""#, "a secret value"),
         ("Authorization: Bearer abc.def", "an Authorization header"),
         (#"{\"authorization\":\"Basic dXNlcjp3b3Jk\"}"#, "an Authorization header"),
         ("-H X-Vault-Token:none-of-ours", "a Vault token's header"),
