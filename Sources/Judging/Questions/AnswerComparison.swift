@@ -58,10 +58,12 @@ package struct AnswerComparison: Sendable {
                 return [.init(.lost, new, "\(contrast), since no route takes it")]
             }
             guard let weight = weight(ofPage: new, after: old) else {
-                return missingRows(from: old, to: new) + openedData(from: old, to: new)
+                return closedData(from: old, to: new) + openedData(from: old, to: new)
             }
-            // A style sheet gets a new name with each release.
-            return weight == .listed && old.isAsset == true ? [] : [.init(weight, new, contrast)]
+            // A style sheet gets a new name with each release. The base has answered in a sandbox of its own, which
+            // has drawn other ids, as for its commits.
+            let isPassing = old.isAsset == true || old.name.contains(/[0-9a-f]{8}(-?[0-9a-f]{4}){4}/)
+            return weight == .listed && isPassing ? [] : [.init(weight, new, contrast)]
         case .login where isLost:
             return [.init(.lost, new, "no longer works: it gives \(new.said)")]
         case .variable where isLost:
@@ -123,13 +125,16 @@ package struct AnswerComparison: Sendable {
         }
     }
 
-    /// An app may give its errors with status 200, so a page must still show the tables that it showed.
-    private func missingRows(from old: Answer, to new: Answer) -> [AnswerDifference] {
+    /// An app may give its errors and its login with status 200, so a page must still show the tables that it showed.
+    private func closedData(from old: Answer, to new: Answer) -> [AnswerDifference] {
         guard old.outcome == .works, new.outcome == .works, let now = new.shows else { return [] }
         let lost = (old.shows ?? [:]).filter { now[$0.key] == nil }.sorted {
             ($1.value, $0.key) < ($0.value, $1.key)
         }
-        guard !lost.isEmpty else { return [] }
+        guard !lost.isEmpty else {
+            let isLocked = old.login == nil && new.login != nil && now.isEmpty
+            return isLocked ? [.init(.lost, new, "was open, and now shows a login")] : []
+        }
         let rows = lost.map { "\($0.value.counting("row")) of `\($0.key)`" }.inWords
         let redirect = new.said != old.said ? ": it gives \(new.said)" : ""
         return [.init(.lost, new, "showed \(rows), and shows none\(redirect)")]
@@ -159,6 +164,12 @@ package struct AnswerComparison: Sendable {
             ]
         }
         func both(_ names: [String]) -> String { names.joined(separator: " and ") }
+        /// What the page's own answer has shown is not reported for its route too.
+        func pageWent(from old: Answer.Outcome, to new: Answer.Outcome) -> Bool {
+            guard case .route(let request) = way.subject else { return false }
+            let page = "\(place): page \(request)"
+            return earlier[page]?.outcome == old && later[page]?.outcome == new
+        }
         switch way.kind {
         case .equalRoutes(let workloads):
             return found(.lost, "has equal routes to \(both(workloads)), so Traefik may choose either")
@@ -170,23 +181,28 @@ package struct AnswerComparison: Sendable {
         case .unguardedPage(let page, let guards):
             return found(.opened, "serves \(page) without \(both(guards.map(\.description)))")
         case .lostGuards(var guards):
-            // If the page's own answer shows that its login is gone, do not report that for the route too.
-            if case .route(let request) = way.subject {
-                let page = "\(place): page \(request)"
-                if earlier[page]?.outcome == .login, later[page]?.outcome == .works { guards.remove(.login) }
-            }
+            if pageWent(from: .login, to: .works) { guards.remove(.login) }
             let lost = guards.map(\.description).sorted()
             return lost.isEmpty
                 ? [] : found(.opened, "reaches its app without \(lost.inWords), unlike in the base")
+        case .newGuards(var guards):
+            if pageWent(from: .works, to: .login) { guards.remove(.login) }
+            if pageWent(from: .works, to: .refused) { guards.remove(.addressList) }
+            let new = guards.map(\.description).sorted()
+            return new.isEmpty ? [] : found(.lost, "may now refuse clients, since it has got \(new.inWords)")
+        case .fewerClients(let networks):
+            return found(.lost, "no longer lets in all of \(networks.map(\.description).inWords)")
+        case .unrouted:
+            return found(.lost, "now has a route only under further conditions")
         }
     }
 
     private func weight(ofPage new: Answer, after old: Answer) -> AnswerDifference.Weight? {
-        let ofStatus = Self.weight(ofStatus: new, after: old)
+        let ofStatus = weight(ofStatus: new, after: old)
         guard old.isServedPage, let host = new.otherHost, host != old.otherHost, ofStatus != .opened else {
             return ofStatus
         }
-        return isKnown(host) ? .listed : .lost
+        return isKnown(host) ? ofStatus ?? .listed : .lost
     }
 
     /// Whether the base redirected visitors to this host, or the lab had a site there and still has it.
@@ -200,14 +216,16 @@ package struct AnswerComparison: Sendable {
         }
     }
 
-    private static func weight(ofStatus new: Answer, after old: Answer) -> AnswerDifference.Weight? {
+    private func weight(ofStatus new: Answer, after old: Answer) -> AnswerDifference.Weight? {
         switch (old.outcome, new.outcome) {
         case (.works, .works): nil
-        case (.works, .login), (.works, .limited): .listed
+        // The questions come faster than a visitor's, so a limit may stop some of them.
+        case (.works, .limited), (.login, .limited):
+            later.values.contains { $0.isServedPage && $0.site == new.site } ? .listed : .lost
         case (.works, .missing): new.matters ? .lost : .listed
         case (.works, _): .lost
         case (.login, .works), (.refused, .works): .opened
-        case (.login, .broken), (.login, .silent): .lost
+        case (.login, .broken), (.login, .silent), (.login, .refused): .lost
         case (.login, .missing): new.matters ? .lost : .listed
         default: nil
         }

@@ -154,10 +154,8 @@ HARMFUL = {
 }
 HARMLESS = {
     "renamed": {"api": None, "manage": router(API, "home", service="links-again", priority=100)},
-    "more guards": {
-        "api": router(API, "both", "office", priority=100),
-        "open": BASE["open"] | {"middlewares": ["home"]},
-    },
+    "further headers": {"open": BASE["open"] | {"middlewares": ["routed"]}},
+    "a guarded new app": {"new": router("Host(`notice.test`)", "home", service="notice")},
     "an open page elsewhere": {"new": router("Host(`status.test`) && Path(`/healthz`)")},
     "a new app": {"new": router("Host(`notice.test`)", service="notice")},
     "a second guarded host": {"new": router("Host(`new.test`)", "home")},
@@ -183,6 +181,29 @@ def test_a_harmless_change_loses_no_guard(proxy, chosen, name):
     proxy.chosen, proxy.first_reply = chosen
     deploy(proxy, BASE | HARMLESS[name])
     assert lost_guards(proxy) == {} and differences(proxy) == []
+
+
+@pytest.mark.parametrize(
+    ("routers", "found"),
+    [
+        ({"shop": BASE["shop"] | {"middlewares": ["home"]}}, f"/ may now refuse clients, since it has got {HOME}"),
+        (
+            {"new": router("Host(`shop.test`) && Path(`/cart`) && Method(`GET`)", "office", service="shop")},
+            "/cart may now refuse clients, since it has got a list of allowed addresses",
+        ),
+        (
+            {"shop": router("Host(`shop.test`) && ClientIP(`127.0.0.0/8`)", service="shop", priority=1)},
+            "/ now has a route only under further conditions",
+        ),
+        ({"orders": None, "shop": router("Host(`shop.test`) && Method(`GET`)", service="shop")}, "/ with method POST"),
+    ],
+    ids=["a stand-in", "one page", "a rule for addresses", "only GET"],
+)
+def test_a_route_must_not_shut_a_client_out(proxy, chosen, routers, found):
+    proxy.chosen, proxy.first_reply = chosen
+    deploy(proxy, BASE | routers)
+    (only,) = differences(proxy)
+    assert only.startswith(f"route https://shop.test{found}")
 
 
 @pytest.mark.parametrize(
@@ -248,17 +269,17 @@ def test_a_port_of_the_base_may_stay_and_excuses_no_route(proxy):
 @pytest.mark.parametrize(
     ("entries", "found"),
     [
-        (["127.0.0.0/8", "::/0"], "::/0, unlike in the base"),
-        (["0.0.0.0/1", "128.0.0.0/1"], "0.0.0.0/1, 128.0.0.0/1, unlike in the base"),
-        (["127.0.0.0/8", "10.0.0.0/8", "9.9.9.9"], "10.0.0.0/8, 9.9.9.9/32, unlike in the base?"),
+        (["127.0.0.0/8", "::/0"], "now lets in ::/0, unlike in the base"),
+        (["0.0.0.0/1", "128.0.0.0/1"], "now lets in 0.0.0.0/1, 128.0.0.0/1, unlike in the base"),
+        (["127.0.0.0/8", "10.0.0.0/8", "9.9.9.9"], "now lets in 10.0.0.0/8, 9.9.9.9/32, unlike in the base?"),
         (["127.0.0.0/9", "127.128.0.0/9"], None),
-        (["127.0.0.1"], None),
+        (["127.0.0.1"], "no longer lets in all of 127.0.0.0/8"),
     ],
 )
 def test_a_list_of_addresses_counts_by_what_it_lets_in(proxy, chosen, entries, found):
     proxy.chosen, proxy.first_reply = chosen
     deploy(proxy, BASE, {"office": {"ipAllowList": {"sourceRange": entries}}})
-    assert differences(proxy) == ([f"route https://shop.test/admin now lets in {found}"] if found else [])
+    assert differences(proxy) == ([f"route https://shop.test/admin {found}"] if found else [])
 
 
 def test_an_edited_middleware_counts_by_what_it_does(proxy, chosen):

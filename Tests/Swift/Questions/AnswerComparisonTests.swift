@@ -29,9 +29,9 @@ struct AnswerComparisonTests {
         arguments: [
             (.works, .works, true, nil), (.works, .broken, false, .lost), (.works, .refused, true, .lost),
             (.works, .missing, true, .lost), (.works, .missing, false, .listed),
-            (.works, .login, true, .listed),
+            (.works, .login, true, .lost), (.works, .limited, true, .lost), (.login, .login, true, nil),
             (.login, .works, false, .opened), (.refused, .works, true, .opened),
-            (.login, .refused, true, nil),
+            (.login, .refused, true, .lost),
             (.login, .silent, true, .lost), (.broken, .works, true, nil), (.broken, .missing, true, nil),
         ] as [(Answer.Outcome, Answer.Outcome, Bool, AnswerDifference.Weight?)])
     func `a page is judged by its status, and by whether it is still linked`(
@@ -106,10 +106,47 @@ struct AnswerComparisonTests {
         #expect(weights(page("erp", .login, to: "sso"), page("erp", .login, to: "sos")) == [.lost])
         #expect(weights(page("erp", .login), page("erp", to: "www")) == [.opened])
         #expect(weights(page("erp"), page("erp", to: "www")) == [.listed])
-        #expect(weights(page("erp"), page("erp", .login, to: "sso")) == [.listed])
+        #expect(weights(page("erp"), page("erp", .login, to: "sso")) == [.lost])
         #expect(weights(page("erp", to: "shop"), page("erp", to: "shop")).isEmpty)
         let circle = differences([page("a"), page("b")], [page("a", to: "b"), page("b", to: "a")])
         #expect(circle.map(\.weight) == [.lost, .lost])
+    }
+
+    @Test func `a limit may stop some requests to a site, and not all`() {
+        let limited = page("erp", .limited)
+        var other = page("erp")
+        other.name += "orders"
+        #expect(differences([other, page("erp")], [other, limited]).map(\.weight) == [.listed])
+        #expect(differences([page("www"), page("erp")], [page("www"), limited]).map(\.weight) == [.lost])
+    }
+
+    @Test(arguments: [([:], true), (["news": 3], false)])
+    func `a login with status 200 may stand beside a page, and not in its place`(
+        shows: [String: Int], fails: Bool
+    ) {
+        var old = page("www")
+        old.shows = shows
+        var new = old
+        new.login = "form"
+        #expect(differences([old], [new]).map(\.weight) == (fails ? [.lost] : []))
+    }
+
+    @Test(
+        arguments: [
+            ("lab/ledger/commit/0c5e19a7b3d24f68a1907e5bc4d3f2a6178b90de", false, nil),
+            ("jobs/3f2b8c1e-9a4d-4e6f-b7c8-1d2e3f4a5b6c", false, nil),
+            ("lab/ledger/commit/0c5e19a7b3d24f68a1907e5bc4d3f2a6178b90de", true, .lost),
+            ("invoices/20270109", false, .listed),
+        ] as [(String, Bool, AnswerDifference.Weight?)])
+    func `a page with an id of the base's sandbox is no effect, unless it is still linked`(
+        path: String, isLinked: Bool, weight: AnswerDifference.Weight?
+    ) {
+        var old = page("git")
+        old.name += path
+        var new = old
+        new.outcome = .missing
+        new.matters = isLinked
+        #expect(differences([old], [new]).first?.weight == weight)
     }
 
     @Test func `a route may not vanish, even if its app had no page at its path`() {

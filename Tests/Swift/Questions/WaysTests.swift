@@ -20,7 +20,44 @@ struct WaysTests {
         let base = BaseAnswers(
             answers(page: .login, filters: [.init(kind: .login, name: "admins", allows: nil)]))
         let found = AnswerComparison(of: answers(page: now, filters: []), with: base).differences
-        #expect(found.map(\.answer.kind) == [kind] && found.map(\.weight) == [.opened])
+        #expect(found.filter { $0.weight == .opened }.map(\.answer.kind) == [kind])
+    }
+
+    private static let home = Way.Filter(kind: .standIn, name: "localIp@file", allows: nil)
+    private static let admins = Way.Filter(kind: .login, name: "admins", allows: nil)
+
+    private static func list(_ entries: String..., named name: String = "office") -> Way.Filter {
+        Way.Filter(kind: .addressList, name: name, allows: entries)
+    }
+
+    @Test(
+        arguments: [
+            ([], [home], "may now refuse clients, since it has got middleware localIp@file"),
+            ([home], [home, admins], "may now refuse clients, since it has got a login"),
+            (
+                [], [list("10.0.0.0/8")],
+                "may now refuse clients, since it has got a list of allowed addresses"
+            ),
+            ([list("10.0.0.0/8", "9.9.9.9")], [list("10.0.0.0/8")], "no longer lets in all of 9.9.9.9/32"),
+            ([home], [home], nil), ([], [list("0.0.0.0/0")], nil),
+            ([list("10.0.0.0/8")], [list("10.0.0.0/9", "10.128.0.0/9", named: "staff")], nil),
+            ([home], [list("10.0.0.0/8", named: "localIp@file")], nil),
+        ] as [([Way.Filter], [Way.Filter], String?)])
+    func `a route may not shut a client out, although the lab's request passes`(
+        before: [Way.Filter], now: [Way.Filter], detail: String?
+    ) {
+        let base = BaseAnswers(answers(page: .works, filters: before))
+        let found = AnswerComparison(of: answers(page: .works, filters: now), with: base).differences
+        #expect(
+            found.filter(\.isFailure).map(\.sentence)
+                == (detail.map { ["web: route https://erp/ \($0)"] } ?? []))
+    }
+
+    @Test func `a new login is reported once`() {
+        let base = BaseAnswers(answers(page: .works, filters: []))
+        let found = AnswerComparison(of: answers(page: .login, filters: [Self.admins]), with: base)
+            .differences
+        #expect(found.map(\.answer.kind) == [.page] && found.map(\.weight) == [.lost])
     }
 
     @Test(arguments: [

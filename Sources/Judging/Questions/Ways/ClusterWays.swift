@@ -36,7 +36,7 @@ struct Way: Codable, Sendable, Equatable {
     var app: Set<Target>
     /// Those that answer, as `NAMESPACE/NAME`; empty if it leads to no pod.
     var workloads: [String]
-    let filters: [Filter]
+    var filters: [Filter]
 
     func sharesApp(with other: Way) -> Bool { !app.isDisjoint(with: other.app) }
 

@@ -45,6 +45,15 @@ struct Protection {
         let hasLostList = clients.isSelective && own.clients == .everyone
         return lost.sorted { $0.description < $1.description } + (hasLostList ? [.addressList] : [])
     }
+
+    /// The guards that only a way has, besides a real one that has taken the place of its stand-in.
+    func gained(on way: Way) -> Set<Guard> {
+        var others = way
+        others.filters.removeAll { $0.name.map { guards.contains(.middleware($0)) } == true }
+        let own = others.protection
+        let hasNewList = !clients.isSelective && own.clients.isSelective
+        return own.guards.subtracting(guards).union(hasNewList ? [.addressList] : [])
+    }
 }
 
 extension Protection {

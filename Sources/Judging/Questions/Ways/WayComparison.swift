@@ -23,6 +23,11 @@ struct WayChange {
         case lostGuards(Set<Guard>)
         /// A list of addresses has these new entries.
         case moreClients([Network], areStrangers: Bool)
+        case newGuards(Set<Guard>)
+        /// A list of addresses no longer has all of these entries.
+        case fewerClients([Network])
+        /// No route takes a request any more, although others for the same URL still reach the app.
+        case unrouted
         /// A port serves a page without the guards that it has on its routes.
         case unguardedPage(String, without: [Guard])
     }
@@ -64,16 +69,20 @@ struct WayComparison {
     var changes: [WayChange] {
         courses.flatMap { title, course in course.changes.map { WayChange(subject: .route(title), kind: $0) }
         }
-            + now.ports.compactMap(change(of:))
+            + now.ports.compactMap(change(of:)) + now.ports.flatMap(refusals(at:))
     }
 
-    /// Those of the requests that had a guard, or that go to another app.
+    /// Those of the requests that had a guard, that go to another app, or that may now be refused.
     private var courses: [(title: String, course: Course)] {
         var known: Set<Course> = []
         return requests.flatMap { request, taking in
-            let all = [course(of: request, among: taking)] + taking.map { course(of: request, on: $0) }
-            return all.compactMap(\.self).filter { known.insert($0).inserted }
-                .map { (taking[0].title(of: request), $0) }
+            let all =
+                [course(of: request, among: taking)] + taking.map { course(of: request, on: $0) }
+                + taking.map { refusal(of: request, on: $0) }
+            let titled = all.compactMap(\.self).map { (title: taking[0].title(of: request), course: $0) }
+            return (titled + unrouted(besides: request, on: taking[0])).filter {
+                known.insert($0.course).inserted
+            }
         }
     }
 
@@ -124,6 +133,45 @@ struct WayComparison {
         return Course(
             route: route.way.name, port: route.port, host: request.host,
             guards: had.guards.union(had.clients.isSelective ? [.addressList] : []), changes: changes)
+    }
+
+    /// Nil if each client whose request has reached this app still does.
+    private func refusal(of request: RouteRequest, on route: Route) -> Course? {
+        let earlier = base.routes(taking: request, at: route.entrance).map(\.way)
+        let changes = refusals(on: route.way, unlike: earlier)
+        guard !changes.isEmpty else { return nil }
+        return Course(route: route.way.name, port: route.port, host: request.host, changes: changes)
+    }
+
+    private func refusals(at port: Way) -> [WayChange] {
+        refusals(on: port, unlike: base.ports.filter { $0.name == port.name })
+            .map { WayChange(subject: .port(port.name), kind: $0) }
+    }
+
+    private func refusals(on way: Way, unlike earlier: [Way]) -> [WayChange.Kind] {
+        // Traefik may have chosen any of equal routes, so a client had to be ready for each.
+        let all = earlier.filter(way.sharesApp).map(\.protection)
+        guard let first = all.first else { return [] }
+        let had = all.dropFirst().reduce(first) { $0.and($1) }
+        let gained = had.gained(on: way)
+        let shutOut = had.clients.isSelective ? had.clients.entries(beyond: way.protection.clients) : []
+        return (gained.isEmpty ? [] : [.newGuards(gained)])
+            + (shutOut.isEmpty ? [] : [.fewerClients(shutOut)])
+    }
+
+    /// The requests for the same URL that have reached this app, and that no route takes now, as after a new `ClientIP`.
+    private func unrouted(besides request: RouteRequest, on route: Route) -> [(title: String, course: Course)]
+    {
+        let plain = RouteRequest(host: request.host, path: request.path)
+        let writing = RouteRequest(host: request.host, path: request.path, methods: ["POST"])
+        return [plain, writing].compactMap { other in
+            guard now.routes(taking: other, at: route.entrance).isEmpty,
+                let old = base.routes(taking: other, at: route.entrance).first,
+                old.way.sharesApp(with: route.way)
+            else { return nil }
+            let course = Course(route: old.way.name, port: old.port, host: other.host, changes: [.unrouted])
+            return (old.title(of: other), course)
+        }
     }
 
     /// A port has no paths, so it serves each page of its app.
