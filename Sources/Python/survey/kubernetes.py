@@ -1,6 +1,7 @@
 """Reads each kind of object that a Kubernetes cluster has, wherever a kubeconfig is at hand."""
 
 import contextlib
+import functools
 import http.client
 import json
 import os
@@ -41,16 +42,17 @@ class Api:
         self.path = path
         self.connection = http.client.HTTPConnection("localhost")
 
-    def get(self, url: str) -> Json:
+    def get(self, url: str, body: Json | None = None) -> Json:
         connection = self.connection
         try:
             if connection.sock is None:
                 connection.sock = socket.socket(socket.AF_UNIX)
                 connection.sock.settimeout(20)
                 connection.sock.connect(self.path)
-            connection.request("GET", url, headers={"Accept": "application/json"})
+            headers = {"Accept": "application/json", "Content-Type": "application/json"}
+            connection.request("POST" if body else "GET", url, json.dumps(body) if body else None, headers)
             response = connection.getresponse()
-            if response.status != 200:
+            if response.status not in (200, 201):
                 raise Unreadable(f"kubectl gets no answer for {url}: status {response.status}")
             answer: Json = json.load(response)
             return answer
@@ -253,8 +255,17 @@ def read(place: Place) -> None:
                 objects += [one | {"kind": kind} for one in listed]
             if listed is None:
                 server["doubt"] = f"its objects of the kind {kind} could not be read"
-    report(place, objects)
-    rbac.report(place, objects)
+        report(place, objects)
+        with place.reading("the rights of its accounts", place=KUBERNETES):
+            own = {kind: f"{url.rpartition('/')[2]}.{kind.partition('.')[2]}" for kind, url in kinds if "." in kind}
+            rbac.report(place, objects, own, functools.partial(review, place, api))
+
+
+def review(place: Place, api: Api, spec: Json) -> Json:
+    if time.monotonic() > place.deadline:
+        raise TimedOut
+    status: Json = api.get("/apis/authorization.k8s.io/v1/subjectaccessreviews", {"spec": spec})["status"]
+    return status
 
 
 def report(place: Place, objects: list[Json]) -> None:

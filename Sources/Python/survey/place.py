@@ -136,10 +136,9 @@ class Place:
         container = {"id": key, "place": home, "workload": workload, "name": name, "image": image}
         self.survey.setdefault("containers", []).append(container)
 
-    def add_right(self, holder: str, deed: str, targets: list[str], is_of_stranger: bool = False) -> None:
-        """Reports a LabSurvey.Right."""
-        right = {"holder": holder, "deed": deed, "targets": targets, "isOfStranger": is_of_stranger or None}
-        self.survey.setdefault("rights", []).append(right)
+    def add_right(self, holder: str, deed: str, targets: list[str], **more: Any) -> None:
+        """Reports a right. The keys are those of LabSurvey.Right."""
+        self.survey.setdefault("rights", []).append({"holder": holder, "deed": deed, "targets": targets} | more)
 
     def note_role(self, server: Json, role: dict[str, str]) -> None:
         """Adds a server's part in replication. A replica may need a moment to connect after a boot."""

@@ -1,19 +1,13 @@
-"""Reads the rules of Vault's policies, and says what each login and each token may do by them."""
+"""Reads a policy of Vault, so that it can be compared without its layout. Only Vault says what it allows."""
 
 import json
 import re
 from collections.abc import Iterator
-from fnmatch import fnmatchcase
 from typing import Any
 
 Json = dict[str, Any]
 
 TOKEN = re.compile(r'(?:#|//)[^\n]*|/\*.*?\*/|("(?:[^"\\]|\\.)*"|[\w.-]+|[][{}])', re.DOTALL)
-WRITING = {"create", "update", "patch", "delete", "sudo", "write"}
-# Each token may do these to itself, as the policy `default` says.
-OF_ITSELF = re.compile(
-    r".*-self|sys/(leases/)?(renew|revoke|lookup)(/.*)?|sys/(wrapping|tools|control-group)/.*|cubbyhole/.*"
-)
 
 
 def block(tokens: Iterator[str]) -> Json:
@@ -54,20 +48,3 @@ def rules(policy: str) -> dict[str, Json]:
             path = next(stream, "").strip('"')
             found[path] = joined(found.get(path), value(next(stream, ""), stream))
     return found
-
-
-def deeds(own: dict[str, Json], known: dict[str, str]) -> Iterator[tuple[str, list[str]]]:
-    """What some rules allow, each with the ids of what that reaches. `known` has the id of each path with secrets."""
-    for path, rule in own.items():
-        verbs = {*rule.get("capabilities", []), rule.get("policy")} if isinstance(rule, dict) else set()
-        pattern = re.sub(r"\+|\{\{.*?\}\}", "*", path)
-        if "deny" in verbs or OF_ITSELF.fullmatch(path) or not verbs & (WRITING | {"read"}):
-            continue
-        reached = [
-            target
-            for name, target in known.items()
-            if fnmatchcase(name, pattern) or (name.endswith("/") and path.startswith(name))
-            if verbs & WRITING or not name.startswith(("sys/", "auth/", "identity/"))
-        ]
-        if reached:
-            yield f"{'change' if verbs & WRITING else 'read'} {path}", sorted(set(reached))

@@ -30,6 +30,12 @@ class Reading(dict):
         print(json.dumps(question), file=comparison().stdin, flush=True)
         return json.loads(comparison().stdout.readline())
 
+    def access_gained_in(self, later):
+        """What the product says that each holder may newly do."""
+        question = {"before": self.answer, "after": later.answer, "quiet": [], "isAboutAccess": True}
+        print(json.dumps(question), file=comparison().stdin, flush=True)
+        return json.loads(comparison().stdout.readline())
+
 
 @functools.cache
 def comparison():

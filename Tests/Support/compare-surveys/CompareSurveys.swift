@@ -6,13 +6,19 @@ import Surveys
     let before: LabSurvey, after: LabSurvey
     /// The readings of a quiet run that has begun with the same first survey.
     let quiet: [LabSurvey]
+    /// Whether to print what each holder may newly do instead.
+    let isAboutAccess: Bool?
 
     static func main() throws {
         while let line = readLine() {
             let question = try JSONDecoder().decode(Self.self, from: Data(line.utf8))
-            try FileHandle.standardOutput.write(
-                contentsOf: JSONEncoder().encode(question.losses) + Data("\n".utf8))
+            let answer = question.isAboutAccess == true ? question.access : question.losses
+            try FileHandle.standardOutput.write(contentsOf: JSONEncoder().encode(answer) + Data("\n".utf8))
         }
+    }
+
+    private var access: [String: [String]] {
+        Dictionary(uniqueKeysWithValues: NewAccess.all(from: before, to: after).map { ($0.holder, $0.deeds) })
     }
 
     private var losses: [String: [String]] {

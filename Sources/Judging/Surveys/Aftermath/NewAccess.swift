@@ -10,6 +10,10 @@ extension LabSurvey {
         /// The ids of the items that it reaches.
         let targets: [String]
         var isOfStranger: Bool?
+        /// Who has the right, if the holder is only one of the bindings that may give it to him.
+        var grantee: String?
+
+        fileprivate var key: [String] { [grantee ?? holder, deed] }
     }
 }
 
@@ -23,10 +27,10 @@ package struct NewAccess: Sendable {
     /// A right to something that the base lacks takes nothing from the base.
     package static func all(from before: LabSurvey, to after: LabSurvey) -> [NewAccess] {
         guard let oldRights = before.rights, let rights = after.rights, rights != oldRights else { return [] }
-        let known = Dictionary(oldRights.map { ([$0.holder, $0.deed], Set($0.targets)) }) { $0.union($1) }
+        let known = Dictionary(oldRights.map { ($0.key, Set($0.targets)) }) { $0.union($1) }
         let base = before.targetsOfRights
         let gained = rights.filter { right in
-            let old = known[[right.holder, right.deed], default: []]
+            let old = known[right.key, default: []]
             return right.targets.contains { base.contains($0) && !old.contains($0) }
         }
         return Dictionary(grouping: gained, by: \.holder).sorted { $0.key < $1.key }.map { holder, own in
