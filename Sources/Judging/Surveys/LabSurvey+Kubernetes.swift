@@ -10,6 +10,12 @@ extension LabSurvey {
         }
     }
 
+    /// The images of all containers, also of those that a CronJob will start.
+    package var images: Set<String> {
+        let named = items.flatMap { $0.plainValues ?? [:] }.filter { $0.key.hasSuffix("].image") }
+        return Set((containers ?? []).map(\.image) + named.map(\.value))
+    }
+
     private func kubernetesFields(as value: (Item, _ path: String, _ digest: String) -> String)
         -> [String: [String: String]]
     {

@@ -24,8 +24,8 @@ SETTING = re.compile(
 MOST_SETTINGS = 200
 # Kubernetes itself reads these fields of an object, and takes them for names or paths.
 NAMING_FIELD = re.compile(
-    r".*(\]\.(image|mountPath|subPath|operator|targetPort)|\.(claim|ingressClass|storageClass)Name|/ingress\.class"
-    r"|\.nodeSelector\..*|\.labels\.(helm\.sh/chart|chart|app\.kubernetes\.io/version))"
+    r".*(\]\.(image|mountPath|subPath|operator|targetPort|alert)|\.(claim|ingressClass|storageClass)Name"
+    r"|/ingress\.class|\.nodeSelector\..*|\.labels\.(helm\.sh/chart|chart|app\.kubernetes\.io/version))"
 )
 ARGUMENTS = re.compile(r".*ontainers\[[^]]*\]\.(args|command)")
 OPTION = re.compile(r"(--[a-z][a-z0-9._-]*)(?:=(.*))?", re.DOTALL)

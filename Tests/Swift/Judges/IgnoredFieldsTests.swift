@@ -24,7 +24,26 @@ struct IgnoredFieldsTests {
         "PersistentVolumeClaim shop/data": ["spec.storageClassName": "longhorn"],
         "NetworkPolicy shop/closed": ["spec.policyTypes": "Ingress"],
         "Certificate.cert-manager.io shop/shop": ["spec.secretName": "tls"],
+        "Deployment shop/links": ["spec.template.spec.volumes[0].persistentVolumeClaim.claimName": "data"],
+        "HorizontalPodAutoscaler shop/spread": scaler(of: "spread"),
+        monitor: ["spec.endpoints[0].port": "web"],
+        alerts: rules("Down", "Slow"),
     ]
+    private static let monitor = "ServiceMonitor.monitoring.coreos.com shop/links"
+    private static let alerts = "PrometheusRule.monitoring.coreos.com shop/alerts"
+
+    private static func scaler(of name: String) -> [String: String] {
+        ["spec.scaleTargetRef.kind": "Deployment", "spec.scaleTargetRef.name": name, "spec.maxReplicas": "2"]
+    }
+
+    private static func rules(_ alerts: String...) -> [String: String] {
+        var fields = ["spec.groups[0].name": "shop"]
+        for (index, alert) in alerts.enumerated() {
+            fields["spec.groups[0].rules[\(index)].alert"] = alert
+            fields["spec.groups[0].rules[\(index)].expr"] = "\(alert.lowercased()) > 0"
+        }
+        return fields
+    }
 
     private func changes(to objects: IgnoredFields.Objects) throws -> [String] {
         let file = URL(filePath: #filePath).appending(path: "../../../../Fixtures/one-node/parity.yml")
@@ -32,8 +51,11 @@ struct IgnoredFieldsTests {
         let text = try String(contentsOf: file, encoding: .utf8)
             .replacing(
                 #""{kinds}""#,
-                with: ["Certificate.cert-manager.io", "VaultAuth.secrets.hashicorp.com", "ServiceMonitor.*"]
-                    .joined(separator: "\n        - ")
+                with: [
+                    "Certificate.cert-manager.io", "VaultAuth.secrets.hashicorp.com", "ServiceMonitor.*",
+                    "PrometheusRule.*",
+                ]
+                .joined(separator: "\n        - ")
             )
             .replacing("{skipped}", with: "Application.argoproj.io/longhorn*")
         let lists = try YAMLDecoder().decode(Parity.self, from: text).components.flatMap { $0.ignores ?? [:] }
@@ -64,6 +86,11 @@ struct IgnoredFieldsTests {
         ("Middleware.traefik.io shop/new", "spec.plugin.crowdsec.enabled=True"),
         ("Certificate.cert-manager.io shop/shop", "spec.secretName=other"),
         ("Application.argoproj.io argocd/longhorn-system", "files=other"),
+        ("HorizontalPodAutoscaler shop/spread", "spec.maxReplicas=9"),
+        (monitor, "spec.endpoints[0].port=wbe"),
+        (alerts, "spec.groups[0].rules[0].expr=down > 9"),
+        (alerts, "spec.groups[0].rules[0].for=9d"),
+        (alerts, "spec.groups[0].interval=9d"),
     ])
     func `a change of what the lab ignores is named`(object: String, field: String) throws {
         #expect(try changes(setting: field, of: object) == [object])
@@ -86,7 +113,7 @@ struct IgnoredFieldsTests {
             "Deployment shop/shop",
             "spec.template.spec.affinity.nodeAffinity.preferredDuringScheduling[0].weight=1"
         ),
-        ("HorizontalPodAutoscaler shop/shop", "spec.maxReplicas=3"),
+        (alerts, "spec.groups[0].name=other"),
         ("ServiceMonitor.monitoring.coreos.com shop/shop", "spec.jobLabel=shop"),
     ])
     func `any other change is not`(object: String, field: String) throws {
@@ -95,7 +122,44 @@ struct IgnoredFieldsTests {
 
     @Test func `a removed policy is named, and a removed route is left to the questions`() throws {
         #expect(
-            try changes(to: [:]) == ["Certificate.cert-manager.io shop/shop", "NetworkPolicy shop/closed"])
+            try changes(to: [:]) == [
+                "Certificate.cert-manager.io shop/shop", "HorizontalPodAutoscaler shop/spread",
+                "NetworkPolicy shop/closed", Self.monitor,
+            ])
+    }
+
+    @Test(arguments: [("shop", false), ("links", true), ("misspelt", true)])
+    func `a new autoscaler may scale only pods without data`(workload: String, isNamed: Bool) throws {
+        var objects = Self.base
+        objects["HorizontalPodAutoscaler shop/new"] = Self.scaler(of: workload)
+        #expect(try changes(to: objects).isEmpty != isNamed)
+    }
+
+    @Test func `a rule may be added, and may move`() throws {
+        var objects = Self.base
+        objects[Self.alerts] = Self.rules("Full", "Slow")
+        objects["PrometheusRule.monitoring.coreos.com shop/more"] = Self.rules("Down")
+        #expect(try changes(to: objects).isEmpty)
+        #expect(AlertRules(in: Self.base).alerts(goneIn: AlertRules(in: objects)).isEmpty)
+    }
+
+    @Test(
+        arguments: [
+            ("Slow", [], .failed), ("Slow", ["kubernetes: alert Down"], .passed),
+            ("Slow", ["kubernetes: alert Slow"], .failed), ("Down", ["kubernetes: alert Slow"], .passed),
+        ] as [(String, [String], Verdict.Result)])
+    func `an alert that is gone fails until it is declared`(
+        kept: String, entries: [String], result: Verdict.Result
+    ) async throws {
+        var record = try await ReplayTests.record("charts-ok-observed")
+        record.rules?.mayDiffer = entries
+        record.change?.ignored = IgnoredRecord(
+            IgnoredFields(["this kind": ["PrometheusRule.*"]]),
+            renderedBefore: [Self.alerts: Self.rules("Down", "Slow")],
+            renderedAfter: [Self.alerts: Self.rules(kept)])
+        let found = Ruling.verdict(on: record)
+        #expect(found.result == result, "\(found.reason)")
+        #expect(found.reason.contains("kubernetes: alert Down is gone") == (result == .failed))
     }
 
     @Test func `a removed guard of another controller is named`() throws {

@@ -13,13 +13,15 @@ extension ProfileChange {
     package mutating func foresee(on provider: any Provider, progress: BringUp) async throws -> [String] {
         let fields = try after.ignoredFields()
         var lines: [String] = []
-        ignored = IgnoredRecord(fields)
+        let images = after.images.map(\.name.description)
+        ignored = IgnoredRecord(fields, ownImages: images)
         if after.gitOps != nil {
             let tools = try await ToolStore(cache: cache, manifest: before.manifest).fetch(progress: progress)
             do {
                 async let old = { [before] in try await before.renderedObjects(tools: tools.operator) }()
                 let new = try await after.renderedObjects(tools: tools.operator)
-                ignored = try await IgnoredRecord(fields, renderedBefore: old, renderedAfter: new)
+                ignored = try await IgnoredRecord(
+                    fields, ownImages: images, renderedBefore: old, renderedAfter: new)
             } catch  where !Task.isCancelled {
                 lines.append("only the lab can show whether it ignores a part of this change: \(error)")
             }

@@ -18,7 +18,7 @@ struct AftermathCheck: Check {
         after = first.after
     }
 
-    var findings: [any CaseFinding] { record.isDrill ? secrets + access + settings : access }
+    var findings: [any CaseFinding] { record.isDrill ? secrets + access + settings : access + endingTokens }
 
     private var secrets: [PlainFinding] {
         guard let search = record.secrets, let found = search.after else { return [] }
@@ -40,6 +40,18 @@ struct AftermathCheck: Check {
             return access.isOfStranger
                 ? harm("Correct the change.", access.holder, text)
                 : PlainFinding(.effect(.added), .leftBehind, access.holder, text)
+        }
+    }
+
+    /// Such a token works for as long as any case lasts.
+    private var endingTokens: [PlainFinding] {
+        guard !after.hasLastingToken else { return [] }
+        let hadNone = survey.before.hasReviewerToken.filter { !$0.value }.keys.sorted()
+        return hadNone.filter { after.hasReviewerToken[$0] == true }.map { path in
+            PlainFinding(
+                .doubt(check: "Take it from a Secret of its service account, or check yourself when it ends"),
+                .leftBehind, "vault: reviewer token of \(path)",
+                "will end, since no Secret has a lasting token, and no pod can log in after that")
         }
     }
 

@@ -10,6 +10,8 @@ struct UnappliedCheck: Check {
     /// The objects whose change the lab ignores, or only a stand-in accepts.
     private let ignored: [UnappliedFile]
     private let harmlesslyIgnored: [UnappliedFile]
+    /// No alert fires in a lab, so no other check would miss one.
+    private let goneAlerts: [String]
 
     init?(_ judged: JudgedCase) {
         let record = judged.record
@@ -19,6 +21,7 @@ struct UnappliedCheck: Check {
         let ofLab = isPlain ? change.ignored : nil
         ignored = ofLab?.changes(in: record.survey) ?? []
         harmlesslyIgnored = ofLab?.harmlessChanges(in: record.survey) ?? []
+        goneAlerts = ofLab?.goneAlerts(in: record.survey) ?? []
     }
 
     var findings: [any CaseFinding] {
@@ -30,7 +33,10 @@ struct UnappliedCheck: Check {
             Unapplied(kind: .ignored, files: ignored),
             Unapplied(kind: .some, files: mentioned.filter { isPlain && $0.mayReachProduction }),
         ]
-        return all.filter { !$0.files.isEmpty }
+        let alerts = goneAlerts.map {
+            PlainFinding(.harm(remedy: "Correct the change."), .answers, "kubernetes: alert \($0)", "is gone")
+        }
+        return alerts + all.filter { !$0.files.isEmpty }
     }
 
     /// If no file took effect, the verdict's reason names them instead.

@@ -4,18 +4,42 @@
 struct HarmlessEdit {
     /// The object's `KIND NAMESPACE/NAME`.
     let object: String
+    /// All objects, before the change and after it.
+    let old: IgnoredFields.Objects
+    let new: IgnoredFields.Objects
+
     /// The value of each field, by its path.
     ///
     /// A new object has no fields before the edit.
-    let before: [String: String]
-    let after: [String: String]
+    var before: [String: String] { old[object] ?? [:] }
+    private var after: [String: String] { new[object] ?? [:] }
 
     private var kind: Substring { object.prefix { $0 != " " } }
 
-    /// Whether the whole object only observes others, or scales them within its own bounds.
-    var isOfHarmlessKind: Bool {
-        kind.contains(
-            /^(HorizontalPodAutoscaler|PrometheusRule|\w*(Monitor|Dashboard|Scrape(Config)?))(\.|$)/)
+    /// Whether the edit of an object that the lab ignores as a whole can take nothing away.
+    var sparesAll: Bool {
+        guard before.isEmpty else { return onlyAddsRules }
+        if kind == "HorizontalPodAutoscaler" { return scalesPodsWithoutData }
+        return kind.contains(/^(PrometheusRule|\w*(Monitor|Dashboard|Scrape(Config)?))(\.|$)/)
+    }
+
+    private var onlyAddsRules: Bool {
+        func settings(in fields: [String: String]) -> [String: String] {
+            fields.filter { $0.key.hasPrefix("spec.") && !AlertRules.isOfRules($0.key) }
+        }
+        return settings(in: before) == settings(in: after)
+            && AlertRules(in: old).keepsRules(of: object, in: AlertRules(in: new))
+    }
+
+    /// A further pod would write to the same files, or begin with none.
+    private var scalesPodsWithoutData: Bool {
+        let namespace = object.drop { $0 != " " }.prefix { $0 != "/" }
+        guard let kind = after["spec.scaleTargetRef.kind"], let name = after["spec.scaleTargetRef.name"],
+            let workload = new["\(kind)\(namespace)/\(name)"]
+        else { return false }
+        return !workload.keys.contains {
+            $0.contains(/\.(persistentVolumeClaim|volumeClaimTemplates|hostPath)/)
+        }
     }
 
     /// Whether the edit of one field can take nothing away.

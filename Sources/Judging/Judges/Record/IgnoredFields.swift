@@ -53,13 +53,13 @@ private struct Rule {
         let excepted = exceptions.filter { $0.names(object) }
         guard !own.isEmpty, !excepted.contains(where: { $0.field == nil }) else { return nil }
         let before = old[object]
-        let edit = HarmlessEdit(object: object, before: before ?? [:], after: new[object] ?? [:])
+        let edit = HarmlessEdit(object: object, old: old, new: new)
         if own.contains(where: { $0.field == nil }) {
             // A new version of a chart changes the labels of all its objects.
             guard before?.filter(Self.isNoMetadata) != new[object]?.filter(Self.isNoMetadata) else {
                 return nil
             }
-            return edit.isOfHarmlessKind ? .harmless : .risky
+            return edit.sparesAll ? .harmless : .risky
         }
         guard let after = new[object] else { return nil }
         func isIgnored(_ field: String, by chosen: [Pattern]) -> Bool {

@@ -1,3 +1,4 @@
+import Basics
 package import Evidence
 import Surveys
 
@@ -12,15 +13,21 @@ package struct IgnoredRecord: Codable, Sendable {
     package let foreseen: [Verdict.ChangeReport.UnappliedFile]
     /// Those whose change takes nothing away; nil in a record of version 1.8 or older.
     private let foreseenAsHarmless: [Verdict.ChangeReport.UnappliedFile]?
+    /// The alerts that only the charts of the base have; nil in a record of version 2.0 or older.
+    private let foreseenAsGone: [String]?
+    /// The names of the user's own images; the lab gives one without a tag to whoever asks for any tag.
+    private let ownImages: [String]?
 
     package init(
-        _ fields: IgnoredFields, renderedBefore: IgnoredFields.Objects = [:],
+        _ fields: IgnoredFields, ownImages: [String] = [], renderedBefore: IgnoredFields.Objects = [:],
         renderedAfter: IgnoredFields.Objects = [:]
     ) {
         self.fields = fields
         rendered = Set((Array(renderedBefore.keys) + renderedAfter.keys).map(Self.withoutNamespace))
         foreseen = fields.changes(from: renderedBefore, to: renderedAfter)
         foreseenAsHarmless = fields.harmlessChanges(from: renderedBefore, to: renderedAfter)
+        foreseenAsGone = AlertRules(in: renderedBefore).alerts(goneIn: AlertRules(in: renderedAfter))
+        self.ownImages = ownImages
     }
 
     /// All objects whose change the lab ignores, although it could take something away.
@@ -30,6 +37,26 @@ package struct IgnoredRecord: Codable, Sendable {
 
     func harmlessChanges(in survey: SurveyRecord?) -> [Verdict.ChangeReport.UnappliedFile] {
         (foreseenAsHarmless ?? []) + notRendered(in: survey, foundBy: fields.harmlessChanges)
+    }
+
+    /// The names of the alerts that the change has removed.
+    func goneAlerts(in survey: SurveyRecord?) -> [String] {
+        guard let survey, let after = survey.readings.first?.after,
+            !after.unread.contains(where: { $0.place == "kubernetes" && $0.kinds.isEmpty })
+        else { return foreseenAsGone ?? [] }
+        let seen = AlertRules(in: survey.before.plainKubernetesFields)
+            .alerts(goneIn: AlertRules(in: after.plainKubernetesFields))
+        return ((foreseenAsGone ?? []) + seen).distinct
+    }
+
+    /// The names of own images that only the change uses, and that no registry was asked for.
+    func newTags(in survey: SurveyRecord?) -> [String] {
+        guard let survey, let after = survey.readings.first?.after else { return [] }
+        // The lab may have another address for the registry.
+        let own = (ownImages ?? []).map(\.fileName)
+        return after.images.subtracting(survey.before.images).sorted().filter { image in
+            own.contains { image.fileName.hasPrefix("\($0):") || image.fileName.hasPrefix("\($0)@") }
+        }
     }
 
     /// Only the surveys have the objects of a downloaded chart.

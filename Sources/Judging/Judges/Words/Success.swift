@@ -3,6 +3,12 @@ import Evidence
 /// The reason of a verdict that passes.
 enum Success {
     static func words(for verdict: Verdict, in record: CaseRecord) -> String {
+        let open = NotShown.claims(in: record)
+        return shown(by: verdict, in: record)
+            + (open.isEmpty ? "" : "; it is not shown \(open.joined(separator: ", or "))")
+    }
+
+    private static func shown(by verdict: Verdict, in record: CaseRecord) -> String {
         guard record.isDrill else {
             return verdict.checks?.count == 1
                 ? "its check holds" : "all \(verdict.checks?.count ?? 0) checks hold"
