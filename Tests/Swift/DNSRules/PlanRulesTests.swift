@@ -8,7 +8,7 @@ import Testing
 struct PlanRulesTests {
     private func review(
         _ address: String, _ actions: [String], from previous: String? = nil, protecting: [String] = [],
-        declaring: [String] = [], _ sides: [String: [String: Any]] = [:]
+        declaring: [String] = [], isApplied: Bool = false, _ sides: [String: [String: Any]] = [:]
     ) throws -> PlanReview {
         let type = try #require(ResourceAddress(address)?.steps.dropLast().last?.name)
         var change: [String: Any] = sides
@@ -19,6 +19,7 @@ struct PlanRulesTests {
         var rules = PlanRules()
         rules.protected = try protecting.map { try #require(ResourcePattern($0)) }
         rules.mayDiffer = declaring
+        rules.isApplied = isApplied
         rules.throwawayZone = ThrowawayZone(id: "ours", name: "Throwaway.test.")
         return rules.review(try TofuPlan(json: JSONSerialization.data(withJSONObject: plan), name: "plan"))
     }
@@ -74,6 +75,7 @@ struct PlanRulesTests {
         for actions in [["delete"], ["delete", "create"], ["create", "delete"]] {
             let refused = try review(address, actions, declaring: ["*", "plan: *", "plan: \(type).a"])
             #expect(broken(refused) == [.data] && refused.usedDeclarations == [])
+            #expect(try !review(address, actions, isApplied: true).passes)
             #expect(refused.declaration == "--may-differ 'plan: \(address)'")
             let declared = try review(address, actions, declaring: ["plan: \(address)"])
             #expect(declared.passes && declared.usedDeclarations == ["plan: \(address)"])
@@ -89,9 +91,14 @@ struct PlanRulesTests {
         "aws_s3_bucket_policy", "github_repository_webhook", "kubernetes_config_map_v1", "null_resource",
         "terraform_data", "local_file", "random_id",
     ])
-    func whatTheCodeDescribesInFullMayGo(type: String) throws {
-        #expect(try review("\(type).a", ["delete"]).passes)
-        #expect(try review("\(type).a", ["delete", "create"]).passes)
+    func aSettingNeedsAnEntryUnlessALabAppliesItsDeletion(type: String) throws {
+        for actions in [["delete"], ["delete", "create"]] {
+            #expect(try review("\(type).a", actions).declaration == "--may-differ 'plan: \(type).a'")
+            #expect(try !review("\(type).a", actions).passes)
+            #expect(try review("\(type).a", actions, declaring: ["plan: \(type).a"]).passes)
+            #expect(try review("\(type).a", actions, isApplied: true).passes)
+        }
+        #expect(try review("\(type).a", ["update"]).passes)
     }
 
     @Test func noDeclarationEndsProtection() throws {

@@ -16,6 +16,7 @@ extension PlanGate {
         let testbed = try await profile.addingToolsForPlans(to: testbed, say: run.say)
         var reviews: [PlanReview] = []
         for root in chosen {
+            rules.isApplied = !root.isPlannedOnly
             do {
                 let plan = try await root.plan(in: testbed)
                 reviews.append(try await record(plan, of: root, by: rules, in: run))

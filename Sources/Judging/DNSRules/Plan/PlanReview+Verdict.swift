@@ -75,7 +75,7 @@ extension PlanReview.Rule {
     fileprivate var demand: String {
         switch self {
         case .protected: "no protected resource is deleted or replaced"
-        case .data: "nothing that may hold data is deleted or replaced"
+        case .data: "nothing that may hold data, or that no lab tries, is deleted or replaced"
         case .zone: "no DNS outside the throwaway zone is changed"
         case .mail: "no mail record is deleted"
         }

@@ -26,7 +26,7 @@ package struct PlanReview: Sendable {
         package let address: String
         let record: Record?
         let refusals: [Refusal]
-        /// The `--may-differ` entry that would allow the change, if it removes a mail record or may destroy data.
+        /// The `--may-differ` entry that would allow the change, if it removes a mail record or deletes an object.
         let entry: String?
         /// Whether ``entry`` was given.
         package let isDeclared: Bool

@@ -10,6 +10,8 @@ package struct PlanRules: Sendable {
     package var throwawayZone: ThrowawayZone?
     /// The changes that are meant, such as `dns: MX example.org` or `plan: vault_mount.old`.
     package var mayDiffer: [String] = []
+    /// Whether a lab applies the root, and so shows what a deleted setting or permission breaks.
+    package var isApplied = false
 
     /// Rules that protect nothing and allow no DNS change.
     package init() {}
@@ -81,17 +83,24 @@ package struct PlanRules: Sendable {
             entry = dns?.entry
             isDeclared = entry.map(declarations)?.isEmpty == false
             if !isDeclared { reasons.append((.mail, loss)) }
-        } else if dns == nil, protection == nil, !change.isTunnel, change.mayDestroyData {
+        } else if dns == nil, protection == nil, !change.isTunnel, let risk = risk(of: change) {
             let own = "plan: \(change.address.text)"
             entry = own
             // A pattern does not count, since it would also allow the next deletion, which nobody has seen.
             isDeclared = mayDiffer.contains(own)
-            if !isDeclared { reasons.append((.data, "it may hold data that no apply brings back")) }
+            if !isDeclared { reasons.append((.data, risk)) }
         }
         return PlanReview.ReviewedResource(
             action: change.action, address: change.address.text, record: dns?.record,
             refusals: reasons.compactMap { rule, reason in reason.map { .init(rule: rule, reason: $0) } },
             entry: entry, isDeclared: isDeclared)
+    }
+
+    /// Why a change needs an entry; nil if it needs none.
+    private func risk(of change: ResourceChange) -> String? {
+        guard change.destroys else { return nil }
+        if change.mayHoldData { return "it may hold data that no apply brings back" }
+        return isApplied ? nil : "a plan does not show what depends on it"
     }
 
     private func protectionRefusal(of change: ResourceChange) -> String? {

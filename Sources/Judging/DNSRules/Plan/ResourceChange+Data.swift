@@ -11,12 +11,11 @@ extension ResourceChange {
         "webhook",
     ]
 
-    /// Whether the change destroys an object that the code may be unable to create again with all that it contains.
+    /// Whether the code may be unable to create the object again with all that it contains.
     ///
     /// A plan does not show what an object contains, and each provider has its own names for a database or a bucket. So
     /// every object counts, unless its type shows that the code describes all of it.
-    var mayDestroyData: Bool {
-        guard destroys else { return false }
+    var mayHoldData: Bool {
         // A type may end with a version, as `kubernetes_config_map_v1` does.
         let words = type.split(separator: "_").map(String.init).filter { word in
             !word.hasPrefix("v") || Int(word.dropFirst()) == nil

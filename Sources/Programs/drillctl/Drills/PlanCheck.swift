@@ -13,7 +13,7 @@ struct PlanCheck: ParsableCommand {
         discussion: """
             Refuses the deletion or replacement of a protected resource, any DNS change outside the \
             throwaway zone, and a zone that no longer works. Until you declare it with --may-differ, it also \
-            refuses to destroy what may hold data, to send mail elsewhere, or to remove a mail record, a sender, a \
+            refuses to delete or replace anything else, to send mail elsewhere, or to remove a mail record, a sender, a \
             name or a tunnel. Of the plan's values, it prints only those of DNS records that are not sensitive. \
             It needs no sandbox; `drillctl run Plan` makes the plans in one.
 
