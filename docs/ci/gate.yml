@@ -4,11 +4,14 @@
 name: gate
 on:
   pull_request_target:
-    # A pull request into another branch would be judged by that branch's rules, and its commit would keep the result.
-    branches: [main]
+    # Do not add a filter such as `branches` or `paths`: Gitea would mark the check as skipped, which counts as a success.
+    # `edited` starts the check again when a pull request gets another base.
+    types: [opened, reopened, synchronize, edited]
 permissions:
   contents: read
 env:
+  # The branch that production runs.
+  BRANCH: main
   # The Debian package of `make dist`. It must be the version that drills, built for the runner's processor.
   PACKAGE: https://example.org/recovery-drills.deb
   SHA256: "0000000000000000000000000000000000000000000000000000000000000000"
@@ -24,6 +27,15 @@ jobs:
     container:
       image: ${{ vars.GATE_IMAGE || 'debian:12' }}
     steps:
+      # Another branch has its own rules, and the commit would keep their result when the pull request is moved.
+      - name: Refuse a pull request into another branch
+        run: |
+          [ "$BASE" = "$BRANCH" ] || {
+            echo "refused: the gate judges only pull requests into $BRANCH; once this one goes there, edit its title or push to it" | tee gate.txt
+            exit 1
+          }
+        env:
+          BASE: ${{ github.event.pull_request.base.ref }}
       - name: Install the gate
         run: |
           apt-get update
@@ -39,10 +51,12 @@ jobs:
               --output gate.deb "$PACKAGE" && echo "$SHA256  gate.deb" | sha256sum --check
           }
           # Only the forge gets the token: curl drops it when it is redirected to another server.
+          # Gitea's runner knows its server only by the address with which it was registered.
+          private="a private package GATE_TOKEN"
           case $PACKAGE in
             "$SERVER"/* | "$API"/*) download --header @- <<<"Authorization: token $TOKEN" || download ;;
-            *) download ;;
-          esac || stop "no package with this SHA256 came from PACKAGE; a private CA needs GATE_CA, a private package GATE_TOKEN"
+            *) private="a private package an address below $SERVER, which alone gets the token" && download ;;
+          esac || stop "no package with this SHA256 came from $PACKAGE; a private CA needs GATE_CA, $private"
           built=$(dpkg-deb --field gate.deb Architecture) runner=$(dpkg --print-architecture)
           [ "$built" = "$runner" ] ||
             stop "the package is for $built and this runner is $runner; change runs-on, or run make dist on $runner"

@@ -9,7 +9,10 @@
 #                   would pass again.
 # To refuse pull requests from forks, remove the line `allow-unsafe-pr-checkout`.
 name: gate
-on: pull_request_target
+on:
+  pull_request_target:
+    # `edited` starts the check again when a pull request gets another base.
+    types: [opened, reopened, synchronize, edited]
 defaults:
   run:
     # Named, so that a failure on the left of a pipe fails the step.
@@ -19,6 +22,13 @@ jobs:
     runs-on: ubuntu-latest
     container: swift:6.3
     steps:
+      # Another branch has its own rules, and the commit would keep their result when the pull request is moved.
+      - name: Refuse a pull request into another branch
+        run: |
+          [ "$BASE" = "$BRANCH" ] || { echo "refused: the gate judges only pull requests into $BRANCH" | tee gate.txt; exit 1; }
+        env:
+          BASE: ${{ github.event.pull_request.base.ref }}
+          BRANCH: ${{ github.event.repository.default_branch }}
       - name: Install what the gate is built with
         run: apt-get update && apt-get install --yes curl git nodejs libcmark-gfm-dev libcmark-gfm-extensions-dev libssl-dev pkg-config
       - name: Check out the base

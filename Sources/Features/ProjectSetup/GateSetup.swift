@@ -101,7 +101,7 @@ package struct GateSetup {
             let isArm = forge.name == "GitHub" && package.url.contains(/arm64|aarch64/)
             let values = [
                 "runs-on": isArm ? "ubuntu-24.04-arm" : "ubuntu-latest",
-                "branches": "['\(forge.branch)']", "PACKAGE": "'\(package.url)'",
+                "BRANCH": "'\(forge.branch)'", "PACKAGE": "'\(package.url)'",
                 "SHA256": "'\(package.sha256)'",
                 "REPOSITORIES": ([entry] + repositories.map(\.entry).filter { $0 != entry }).joined(
                     separator: " "),

@@ -38,6 +38,16 @@ struct WorkflowTests {
     }
 
     @Test(arguments: [
+        (".gitea/workflows/iac/apply.yml", 1), (".gitea/workflows-old/apply.yml", 0), ("docs/apply.yml", 0),
+    ])
+    func `a subfolder of the workflows counts, and no other folder`(path: String, count: Int) {
+        let workflows = Workflows(among: [path], in: "/nonexistent") { _ in
+            "on: pull_request\njobs: {a: {\(Self.apply)}}\n"
+        }
+        #expect(workflows.objections().count == count)
+    }
+
+    @Test(arguments: [
         ("workflow_dispatch", apply), ("{push: {branches: [main]}}", apply),
         ("{push: {tags: ['v*']}}", apply),
         ("push", "if: github.ref == 'refs/heads/main', \(apply)"),

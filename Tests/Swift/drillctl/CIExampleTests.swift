@@ -31,7 +31,7 @@ import Testing
         let scratch = site.program.scratch
         let key = try SigningKey(contentsOf: "\(scratch)/keys/operator")
         let context = [
-            "github.event.pull_request.base.ref": "trunk",
+            "github.event.pull_request.base.ref": "trunk", "github.event.repository.default_branch": "trunk",
             "github.event.pull_request.head.sha": try site.git("rev-parse", "HEAD"),
             "vars.EVIDENCE_URL": "file://\(scratch)/evidence.tgz", "vars.GATE_DECIDED": "",
             "vars.EVIDENCE_HEAD": try ChainHead(of: place.evidence, signedBy: key).json(),
@@ -94,6 +94,24 @@ import Testing
         try site.commit(["unknown-to-the-rules": "something else\n"])
         let (passed, summary) = try await run(example)
         #expect(!passed && summary.contains("    CONFLICT"), "\(summary)")
+    }
+
+    /// Gitea marks the check of a workflow that a filter has left out as skipped, and that counts as a success.
+    @Test(arguments: examples + ["gate.yml"], [("main", true), ("stacked", false)])
+    func `runs for each pull request, and fails for another base`(example: String, base: (String, Bool))
+        async throws
+    {
+        let workflow = try YAMLNode(contentsOf: "\(Program.checkout)/docs/ci/\(example)")
+        let event = try #require(try workflow.at("on", "pull_request_target"))
+        #expect(try event.entries().map(\.key) == ["types"])
+        #expect(try event.at("types")?.oneOrMany().map { try $0.string() }.contains("edited") == true)
+        let step = try #require(try job(example).at("steps")).list()[0]
+        #expect(try job(example).at("if") == nil && step.at("if") == nil)
+        var shell = site.program
+        (shell.path, shell.folder) = ("/bin/bash", site.program.scratch)
+        shell.environment.merge(["BRANCH": "main", "BASE": base.0]) { $1 }
+        let ended = try await shell.run(["-eo", "pipefail", "-c", try #require(try step.at("run")).string()])
+        #expect((ended.exit == 0) == base.1 && ended.out.hasPrefix("refused: ") != base.1, "\(ended)")
     }
 
     @Test(arguments: examples)

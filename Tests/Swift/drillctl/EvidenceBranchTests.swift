@@ -153,7 +153,7 @@ import Testing
             """, in: lab.scratch)
         for words in [
             "for the gate in GitHub Actions", "an Actions policy allows `pull_request_target`",
-            "runs-on: ubuntu-24.04-arm", "branches: ['trunk']", "REPOSITORIES: new=acme/lab\n",
+            "runs-on: ubuntu-24.04-arm", "BRANCH: 'trunk'", "REPOSITORIES: new=acme/lab\n",
             "PACKAGE: 'https://example.org/a_arm64.deb'",
         ] {
             #expect(said.contains(words), "\(said)")

@@ -12,6 +12,10 @@ import Testing
         ("PACKAGE=$OTHER/own.deb", "installed"),
         ("PACKAGE=$SERVER/own.deb CA=", "a private CA needs GATE_CA"),
         ("PACKAGE=$SERVER/own.deb TOKEN=wrong", "a private package GATE_TOKEN"),
+        (
+            "PACKAGE=$SERVER/own.deb SERVER=https://lan.test API=https://lan.test/api",
+            "below https://lan.test,"
+        ),
         ("PACKAGE=$SERVER/s390x.deb", "the package is for s390x and this runner is"),
     ])
     func `the package comes from behind a private CA, and only the forge gets the token`(
@@ -19,7 +23,7 @@ import Testing
     ) async throws {
         let step = try YAMLNode(contentsOf: "\(Program.checkout)/docs/ci/gate.yml", name: "gate.yml")
             .anyMapping()
-            .require("jobs").anyMapping().require("gate").anyMapping().require("steps").list()[0].anyMapping()
+            .require("jobs").anyMapping().require("gate").anyMapping().require("steps").list()[1].anyMapping()
         let job = """
             export API=$SERVER/api TOKEN=secret CA=$(cat cert.pem) GITHUB_ENV=env \(variables)
             export SHA256=$(sha256sum <${PACKAGE##*/} | cut -c -64)
@@ -53,9 +57,9 @@ import Testing
 
     @Test func `init names a workflow that applies before a merge`() async throws {
         let one = try await Laptop.first {
-            $0[".gitea/workflows/iac.yml"] = "on: push\njobs: {a: {steps: [{run: tofu apply}]}}\n"
+            $0[".gitea/workflows/iac/apply.yml"] = "on: push\njobs: {a: {steps: [{run: tofu apply}]}}\n"
         }
         try await one.expect(
-            Self.initialize, says: "warning: .gitea/workflows/iac.yml:2: `tofu apply` runs on push")
+            Self.initialize, says: "warning: .gitea/workflows/iac/apply.yml:2: `tofu apply` runs on push")
     }
 }

@@ -38,7 +38,7 @@ struct Policy: Sendable {
             if let hostsNode = fields["hosts"], component != Self.downloads {
                 throw hostsNode.error("`hosts` belongs to a grant with `component: \(Self.downloads)`")
             }
-            let isOfWorkflow = Workflows.folders.contains(component.parent)
+            let isOfWorkflow = component.lies(in: Workflows.folders)
             classes = isOfWorkflow ? [] : try fields.require("classes").changeClasses()
             // The gate does not use `reason` and `owner`, but every grant must say why it exists and who is responsible.
             for key in ["reason", "owner"] {
