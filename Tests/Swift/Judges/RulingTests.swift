@@ -89,6 +89,20 @@ struct RulingTests {
                 "\(host) busy with other work, which took 36.0 s of 40.0 s"))
     }
 
+    @Test func `a run that was paused says so, and a long pause leaves no time and no pass`() throws {
+        func paused(for seconds: Double, share: Double = 0) throws -> Verdict {
+            try verdict { $0.host.delays = [.init(span: 1...(1 + seconds), share: share)] }
+        }
+        let long = try paused(for: 90)
+        #expect(
+            long.said.hasPrefix("unproven: this run was paused for 1 min 30 s, so its times do not count"))
+        #expect(long.cause == .host && long.recoverySeconds == nil)
+        let short = try paused(for: 4)
+        #expect(short.result == .passed && short.notes?.contains { $0.contains("paused for 4.0 s") } == true)
+        let busy = try paused(for: 90, share: 0.1)
+        #expect(busy.result == .passed && busy.notes?.contains { $0.contains("paused") } != true)
+    }
+
     @Test func `a sleeping host excuses a wait, and no lost write`() throws {
         func cause(found: [Int]) throws -> Verdict.Cause? {
             try verdict {

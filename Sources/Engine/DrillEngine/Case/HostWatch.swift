@@ -25,8 +25,8 @@ final class HostWatch: Sendable {
     private let sandbox: Sandbox
     private let now: @Sendable () -> Double
     private let state: Mutex<State>
-    /// The start of the watch, on a clock that keeps running while a Linux host is suspended.
-    private let began = ContinuousClock.now
+    /// The start of the watch by the time of day, the only clock that shows a sleep of the laptop around a VM.
+    private let began = Date.now
     /// The start of the watch, on a clock that stops while the host is suspended.
     private let beganAwake = SuspendingClock.now
 
@@ -64,9 +64,7 @@ final class HostWatch: Sendable {
 
     /// Returns how long the host has slept during the watch; nil for less than 2 s, which does not affect a drill.
     private func secondsAsleep() -> Double? {
-        let totalTime = began.duration(to: .now)
-        let timeAwake = beganAwake.duration(to: .now)
-        let asleep = (totalTime - timeAwake).seconds
+        let asleep = Date.now.timeIntervalSince(began) - beganAwake.duration(to: .now).seconds
         return asleep < 2 ? nil : asleep
     }
 

@@ -2,7 +2,7 @@ import Basics
 import Evidence
 import Findings
 
-/// Finds that the host has slept, or has stopped a machine.
+/// Finds that the host has slept, has paused the case, or has stopped a machine.
 ///
 /// Such a case proves nothing, even if all else is well.
 struct HostCheck: Check {
@@ -14,11 +14,24 @@ struct HostCheck: Check {
         let isCertain = false
     }
 
-    let findings: [any CaseFinding]
+    /// A host that is short of memory or disk time can stall a program for a few seconds, which only gets a note.
+    private static let longPause = 10.0
 
-    init?(_ judged: JudgedCase) {
-        let host = judged.record.host
-        guard host.stop != nil || host.slept != nil, let problem = host.problem else { return nil }
-        findings = [Disturbance(words: Explanation([problem]))]
+    private let host: HostRecord
+
+    init?(_ judged: JudgedCase) { host = judged.record.host }
+
+    var findings: [any CaseFinding] {
+        if host.stop != nil || host.slept != nil, let problem = host.problem {
+            return [Disturbance(words: Explanation([problem]))]
+        }
+        guard let pause = host.longestPause, pause >= Self.longPause else { return [] }
+        let fact = "this run was paused for \(pause.asTime), so its times do not count"
+        return [Disturbance(words: Explanation([fact], next: "Run the case again."))]
+    }
+
+    func report(in verdict: inout Verdict) {
+        guard let pause = host.longestPause else { return }
+        verdict.note("This run was paused for \(pause.asTime). Its times may contain that pause.")
     }
 }

@@ -29,6 +29,11 @@ package struct HostRecord: Codable, Sendable {
     /// Either problem could be the cause of any objection.
     package var harm: String?
 
+    /// The seconds of the longest period in which the case was paused, as by SIGSTOP; nil if there was none.
+    var longestPause: Double? {
+        delays.filter { $0.share == 0 }.map { $0.span.upperBound - $0.span.lowerBound }.max()
+    }
+
     /// What has disturbed the whole case; nil if the host was at worst busy.
     var problem: String? {
         stop ?? harm
