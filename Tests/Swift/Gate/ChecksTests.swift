@@ -190,9 +190,21 @@ struct ChecksTests {
         #expect(try !decide(failed, plain, otherDrill).isAccepted)
         #expect(try !decide(failed, plain, otherFiles).isAccepted)
         #expect(try !decide(failed, corrected).isAccepted)
-        #expect(try decide(failed, plain, corrected).isAccepted)
+        let open = try decide(failed, plain, corrected).drills.flatMap(\.cases).flatMap(\.obstacles)
+        #expect(open.map(\.remedy) == (files == "head" ? [.approval] : []))
         failed.appliedTo = "older"
         #expect(try decide(failed, plain).isAccepted)
+    }
+
+    @Test(arguments: [(Verdict.Result.failed, 0.0, false), (.failed, 400, true), (.unproven, 0, true)])
+    func `a pass needs an approval after a recent failure, but not after a busy host`(
+        result: Verdict.Result, daysAgo: Double, isAccepted: Bool
+    ) throws {
+        let earlier = Self.passed("Apply") {
+            $0.result = result
+            $0.finished = Facts.now.addingTimeInterval(-daysAgo * 86_400)
+        }
+        #expect(try decide(earlier, Self.passed("Apply")).isAccepted == isAccepted)
     }
 
     @Test func `a loss that is declared only on restored data waits for an approval`() throws {

@@ -35,7 +35,7 @@ import Testing
         try shop.edit("site.yml")
         try shop.drill(.failed) { $0.cause = .health }
         try shop.drill()
-        try await shop.expectAccepted()
+        try await shop.expectRefused("only your approval is missing")
         try shop.drill(.failed) { $0.cause = .ledger }
         try shop.drill()
         try await shop.expectRefused(

@@ -45,7 +45,10 @@ import Testing
         try await one.expect("git fetch; ! drillctl gate", says: "failed: Redis does not answer")
         try one.drill()
         try await one.expect(
-            "drillctl gate --run >/dev/null; git push; \(Laptop.ci)", says: "it failed 1 of 3 times")
+            #"""
+            drillctl gate --run --approve $(drillctl gate | grep -oP -- '--approve \K\w+') >/dev/null
+            git push; \#(Laptop.ci)
+            """#, says: "it failed 1 of 3 times")
     }
 
     @Test func `an approval that is not pushed outlives a fetch of other evidence`() async throws {

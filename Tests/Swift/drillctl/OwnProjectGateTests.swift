@@ -80,24 +80,37 @@ import Testing
         try await shop.expectRefused("a person has to decide, because the gate relies on: \(path)\n")
     }
 
-    @Test func `a pass after failures with the same files says so`() async throws {
+    @Test func `a pass after failures with the same files needs an approval`() async throws {
         let shop = try ShopSite()
         try shop.drill(.failed)
         try shop.edit(Self.play)
         try shop.drill()
-        #expect(try await !shop.site.gate().out.contains("failed"))
+        try shop.drill(.unproven)
+        try shop.drill()
+        let undisputed = try await shop.site.gate()
+        #expect(undisputed.exit == 0 && !undisputed.out.contains("failed"), "\(undisputed)")
         try shop.drill(.failed)
         let last = try shop.drill(.failed)
         try shop.drill()
-        let warning = "it failed 2 of 4 times with the same files, last in run \(last): Redis does not answer"
+        let warning = "it failed 2 of 5 times with the same files, last in run \(last): Redis does not answer"
         let junit = "\(shop.site.program.scratch)/gate.xml"
-        let ended = try await shop.site.gate("--junit", junit)
+        let refused = try await shop.site.gate()
+        #expect(
+            refused.exit == 1
+                && refused.out.hasPrefix("refused: only your approval is missing: RedisIsDown / "))
+        let digest = String(try #require(refused.out.firstMatch(of: /--approve (\w+)/)).1)
+        let ended = try await shop.site.gate("--junit", junit, "--decided", digest)
+        #expect(ended.out.contains("note: the gate cannot tell who has approved"))
         #expect(ended.exit == 0 && ended.out.contains("warning: \(warning)\n"), "\(ended)")
         #expect(
             ended.out.hasPrefix(
-                "accepted: RedisIsDown has passed; 1 case has also failed with these files\n"))
+                "accepted: RedisIsDown has passed, with your approval; 1 case has also failed with these files\n"
+            ))
         #expect(try await shop.site.gate("--json").out.contains(#""warning" : "\#(warning)""#))
         #expect(try String(contentsOfFile: junit, encoding: .utf8).contains("<system-out>\(warning)<"))
+        try shop.drill(.failed)
+        try shop.drill()
+        #expect(try await shop.site.gate("--decided", digest).exit == 1, "a new failure needs a new approval")
     }
 
     @Test func `a runbook from elsewhere counts only with the repository's files`() async throws {

@@ -20,7 +20,7 @@ import Testing
         let one = try await Laptop.first()
         let places = try await [one, one.clone("two"), one.worktree("three")]
         let base = try await one.clone("other")
-        // The newest result for each state of the roles, which are all that the lab gets of the edits.
+        // The worst result for each state of the roles, which are all that the lab gets of the edits.
         var results: [String: Verdict.Result] = [:]
         var runs: [String] = []
         try await one.sh("git -C ../server.git config core.logAllRefUpdates true")
@@ -36,7 +36,8 @@ import Testing
             case let roll where roll < 9:
                 let result: Verdict.Result = roll < 7 ? .passed : .failed
                 runs.append(try place.drill(result))
-                results[try await place.sh("git rev-parse HEAD:roles")] = result
+                let roles = try await place.sh("git rev-parse HEAD:roles")
+                if results[roles] != .failed { results[roles] = result }
             case 9...11: try await place.sh(Laptop.publish)
             default: try await place.sh(try #require(Self.commands.randomElement(using: &dice)))
             }

@@ -125,11 +125,10 @@ struct CaseJudge {
         var result = RequiredRun.Case(name: name, obstacles: obstacles)
         guard obstacles.isEmpty else { return result }
 
-        let passedOrFailed = withSameInputs.filter { $0.result != .unproven }
         let acceptedVerdict = withSameInputs.last { $0.isReliable(requiringSignature: requiresSignature) }
         result.declared = acceptedVerdict?.declared
         result.warnings = acceptedVerdict?.warnings ?? []
-        result.earlierFailures = Self.warningAboutFailures(among: passedOrFailed)
+        addEarlierFailures(among: withSameInputs, to: &result)
         return result
     }
 
@@ -151,13 +150,17 @@ struct CaseJudge {
         return .drill("\(words) or you declare the loss", after: lost)
     }
 
-    /// Other failures do not cancel a pass, because an overloaded host can make a good runbook fail.
+    /// What is unreliable also passes if it is tried often enough, so a person must approve a pass after a failure.
     ///
-    /// But the user should know about them, because an unreliable runbook also passes if it is drilled often enough.
-    private static func warningAboutFailures(among runs: [ProvenVerdict]) -> String? {
+    /// A run for which the host may be to blame has not failed: it is unproven. A failure ages as a pass does.
+    private func addEarlierFailures(among verdicts: [ProvenVerdict], to result: inout RequiredRun.Case) {
+        let oldest = now.addingTimeInterval(-Double(configuration.policy.maxAgeDays) * 86_400)
+        let runs = verdicts.filter { $0.result != .unproven && ($0.finished ?? now) >= oldest }
         let failures = runs.filter { $0.result == .failed }
-        guard let last = failures.last else { return nil }
-        return
+        guard let last = failures.last else { return }
+        let name = last.isOfDrill ? "\(last.drill) / \(last.case)" : last.drill
+        result.toApprove = ["\(name) has also failed with these files, last in run \(last.run)"]
+        result.earlierFailures =
             "it failed \(failures.count) of \(runs.count) times with the same files, last in run \(last.run): "
             + last.reason
     }

@@ -79,23 +79,26 @@ extension PromotionGate {
 
     /// Records what a person must approve in a case, and blocks the case until that is approved.
     func addingApprovals(to drillCase: RequiredRun.Case) -> RequiredRun.Case {
-        guard let verdict = drillCase.countedVerdict, let change = verdict.change else { return drillCase }
         var result = drillCase
-        result.toApprove = Self.allowedLosses(in: change, afterDrill: drillCase.changeCase.afterDrill)
-        // Every case applies the same files. To report each file only once, look only at the ordinary `apply`.
-        if drillCase.changeCase == .plain {
-            // The lab has not tested a file that had no effect there.
-            result.toApprove += change.unappliedFiles.map { "\($0) could not be applied" }
-            result.toApprove += leftoverJobs(after: verdict)
-            result.toApprove += (change.images ?? []).filter(\.isFromArchive).map {
-                "the image \($0.name) (\($0.after)) came from an archive, and was not built from these files"
-            }
-        }
+        result.toApprove += effectsToApprove(in: drillCase)
         if !result.toApprove.isEmpty, !isOutcomeApproved {
             let message = "a person has to approve this: \(result.toApprove.joined(separator: "; "))"
             result.obstacles.append(Obstacle(message: message, remedy: .approval))
         }
         return result
+    }
+
+    private func effectsToApprove(in drillCase: RequiredRun.Case) -> [String] {
+        guard let verdict = drillCase.countedVerdict, let change = verdict.change else { return [] }
+        let losses = Self.allowedLosses(in: change, afterDrill: drillCase.changeCase.afterDrill)
+        // Every case applies the same files. To report each file only once, look only at the ordinary `apply`.
+        guard drillCase.changeCase == .plain else { return losses }
+        // The lab has not tested a file that had no effect there.
+        let unapplied = change.unappliedFiles.map { "\($0) could not be applied" }
+        let archived = (change.images ?? []).filter(\.isFromArchive).map {
+            "the image \($0.name) (\($0.after)) came from an archive, and was not built from these files"
+        }
+        return losses + unapplied + leftoverJobs(after: verdict) + archived
     }
 
     private static func allowedLosses(in change: Verdict.ChangeReport, afterDrill: String?) -> [String] {

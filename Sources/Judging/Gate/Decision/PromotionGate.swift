@@ -67,6 +67,11 @@ struct PromotionGate: Sendable {
             let names = spared.map(\.drill).distinct.inWords
             notes.append("not required, since the change has not touched their data: \(names)")
         }
+        if areFilesApproved || isOutcomeApproved {
+            notes.append(
+                "the gate cannot tell who has approved: a program with your key, or with --decided, can do that too"
+            )
+        }
         return Decision(
             touches: classification.touches, asked: asked.sorted(),
             problems: problemsOfFiles(in: classification)
@@ -118,7 +123,8 @@ struct PromotionGate: Sendable {
             cases.append(variant)
         }
         return RequiredRun(
-            profile: row.profile, drill: row.drill, section: row.section, classes: classes, cases: cases)
+            profile: row.profile, drill: row.drill, section: row.section, classes: classes,
+            cases: cases.map(addingApprovals))
     }
 
     private var judge: CaseJudge {
