@@ -13,8 +13,8 @@ import Testing
         return lab
     }
 
-    private static func push(_ lab: SplitShop) async throws {
-        try await lab.expectGate("--run", exits: 0, saying: "committed to the branch drill-evidence")
+    private static func push(_ lab: SplitShop, exits status: Int32 = 0) async throws {
+        try await lab.expectGate("--run", exits: status, saying: "committed to the branch drill-evidence")
         try await lab.sh("git push --quiet")
     }
 
@@ -67,8 +67,8 @@ import Testing
         try await Self.tamper(lab, script)
         try await lab.expectCI(passes: false, saying: "failed: Redis does not answer")
         try lab.shop.drill()
-        try await Self.push(lab)
-        try await lab.expectCI(passes: true, saying: "it failed 1 of 3 times")
+        try await Self.push(lab, exits: 1)
+        try await lab.expectCI(passes: false, saying: "your approval is missing", "it failed 1 of 3 times")
     }
 
     @Test func `an evidence folder from a backup hides no failure`() async throws {
@@ -79,8 +79,8 @@ import Testing
         try await lab.expectGate(exits: 1, saying: "failed: Redis does not answer")
         // The chain is as long as before, and signed.
         try lab.shop.drill()
-        try await Self.push(lab)
-        try await lab.expectCI(passes: true, saying: "it failed 1 of 3 times")
+        try await Self.push(lab, exits: 1)
+        try await lab.expectCI(passes: false, saying: "your approval is missing", "it failed 1 of 3 times")
     }
 
     @Test func `a new trail may follow`() async throws {

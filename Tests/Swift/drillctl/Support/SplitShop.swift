@@ -102,8 +102,8 @@ struct SplitShop {
         var passed = true
         let steps = try workflow.require("jobs").anyMapping().require("gate").anyMapping().require("steps")
             .list()
-        // The first step installs the gate.
-        for step in try steps.dropFirst().map({ try $0.anyMapping() }) where passed || step["if"] != nil {
+        for step in try steps.map({ try $0.anyMapping() }) where passed || step["if"] != nil {
+            guard try step["name"]?.string() != "Install the gate" else { continue }
             var own = shell
             for (name, value) in try step["env"]?.stringsByKey() ?? [:] {
                 let filled = try #require(context[String(value.dropFirst(4).dropLast(3))], "\(value)")
