@@ -55,7 +55,7 @@ package struct Rehearsal: Sendable {
 
     /// Checks the bases out; ``remove()`` must follow.
     package init(
-        in environment: DrillEnvironment, since base: String, mayDiffer: [String], archives: [String] = []
+        in environment: DrillEnvironment, since base: String?, mayDiffer: [String], archives: [String] = []
     ) throws {
         let profile = try environment.profileForChanges()
         let here = try? WorkingTree.top(around: FileManager.default.currentDirectoryPath)
@@ -75,6 +75,14 @@ package struct Rehearsal: Sendable {
         self.environment = declaring
         self.bases = bases
         self.archives = archives
+    }
+
+    /// A line that names the base and the changed files.
+    package var heading: String {
+        let id = bases.commit.prefix(12)
+        let base = bases.commit.hasPrefix(bases.name) ? "\(id)" : "\(bases.name) (\(id))"
+        let shown = archives + change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
+        return "changed since \(base): \(shown.joined(separator: ", "))"
     }
 
     /// The same with the images of both revisions, which decide whether a lab is needed.

@@ -15,11 +15,9 @@ struct ReviewRun: Sendable {
 
     /// Prepares the check; `base` is the project as it was at `baseCommit`, and its provider must be `NoMachines`.
     init(of project: DrillEnvironment, on base: DrillEnvironment, at baseCommit: String) async throws {
-        let commit = await Commit(of: project.checkout)
         self.baseCommit = baseCommit
         fixture = try await base.prepare()
         fixture.subject = project
-        fixture.preparedAt = commit
     }
 
     /// Runs checks that only inspect a change, such as an OpenTofu plan, and writes the verdict.

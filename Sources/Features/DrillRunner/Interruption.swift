@@ -1,6 +1,7 @@
 import Basics
 import Dispatch
 import DrillEngine
+import DrillManifest
 import Foundation
 import Machines
 import Synchronization
@@ -21,6 +22,7 @@ package enum Interruption {
                 Task {
                     await OpenSandboxes.closeAll()
                     Reporter.shared.tell("interrupted: \(OpenSandboxes.leftovers ?? "all is torn down")")
+                    Snapshot.remove()
                     _exit(130)
                 }
             }

@@ -39,18 +39,6 @@ package struct GameDayBinding: Sendable, Codable, Equatable {
         }
     }
 
-    /// Whether a run used the same commit, plays and runbook as this binding; a value that the run lacks counts as equal.
-    ///
-    /// Only this check notices an edit that is undone before the game day ends.
-    func covers(_ run: RunRecord) -> Bool {
-        func agrees(_ digest: String?, with part: String) -> Bool {
-            let present = run.profile.flatMap { parts["\(part) of \($0)"] }
-            return (digest ?? present) == present
-        }
-        return (run.commit ?? parts["commit"]) == parts["commit"]
-            && agrees(run.digests.runbook, with: "runbook") && agrees(run.digests.plays, with: "plays")
-    }
-
     /// The sorted names of the parts that differ.
     package func differences(from other: GameDayBinding) -> [String] {
         Set(parts.keys).union(other.parts.keys).filter { parts[$0] != other.parts[$0] }.sorted()

@@ -7,15 +7,13 @@ package struct GameDayBoard: Sendable {
     package let runs: [String]
     private let verdicts: [VerdictList.Case]
 
-    /// Reads the runs of a game day, and skips those that used another commit or runbook, as after an edit that was later
-    /// undone.
+    /// Reads the runs of a game day.
     ///
     /// - Throws: `EvidenceError` when the folder or the chain cannot be read.
     package init(_ state: GameDayState, in store: EvidenceStore) throws {
         // Runs' names begin with the time at which they started, so older runs need not be opened.
         runs = try store.runs().filter { $0 >= state.started.compact }.filter {
-            guard let run = try? RunRecord(run: store.runFolder($0)) else { return false }
-            return run.gameDay == state.id && state.binding.covers(run)
+            (try? RunRecord(run: store.runFolder($0)))?.gameDay == state.id
         }
         verdicts = try store.endedCases(of: runs)
     }

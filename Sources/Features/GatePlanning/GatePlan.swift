@@ -45,11 +45,12 @@ package struct GatePlan {
             for (profile, items) in Dictionary(grouping: shortfall.items, by: \.profile).sorted(by: {
                 $0.key < $1.key
             }) {
-                var usual = try DrillEnvironment(profile: profile)
+                var usual = try Self.environment(of: profile)
                 usual.mayDiffer = mayDiffer
-                guard (try? WorkingTree.top(around: usual.checkout.path)) == shortfall.project else {
+                let project = Snapshot.original(of: usual.checkout.path)
+                guard (try? WorkingTree.top(around: project)) == shortfall.project else {
                     throw DrillError(
-                        "the gate reads its configuration from \(shortfall.project), but drills would run from \(usual.checkout.path)",
+                        "the gate reads its configuration from \(shortfall.project), but drills would run from \(project)",
                         next: "leave DRILL_ROOT out")
                 }
                 // `Apply` comes first, since it needs only the base's lab.
@@ -68,8 +69,7 @@ package struct GatePlan {
                 }
                 try await add(others.filter { !needVMs.contains($0) }, in: usual)
                 if !needVMs.isEmpty {
-                    try await add(
-                        needVMs, in: DrillEnvironment(profile: profile, provider: "qemu"))
+                    try await add(needVMs, in: Self.environment(of: profile, on: "qemu"))
                 }
             }
         } catch {
@@ -88,6 +88,11 @@ package struct GatePlan {
 
     package func close() { for rehearsal in rehearsals { rehearsal.remove() } }
 
+    private static func environment(of profile: String, on provider: String? = nil) throws -> DrillEnvironment
+    {
+        try DrillEnvironment(settings: Settings.current.with(profile: profile, provider: provider).forRun())
+    }
+
     /// Returns whether the change needs a lab.
     private mutating func addApply(
         _ items: [Shortfall.Item], in usual: DrillEnvironment, of shortfall: Shortfall, mayDiffer: [String],
@@ -100,7 +105,7 @@ package struct GatePlan {
         // Lower memory limits need VMs. `needsLimits` means that an earlier verdict found such a limit on a running unit.
         if !rehearsal.change.filesThatNeedEnforcedLimits.isEmpty || items[0].needsLimits {
             rehearsal = try Rehearsal(
-                in: DrillEnvironment(profile: items[0].profile, provider: "qemu"), since: shortfall.base,
+                in: Self.environment(of: items[0].profile, on: "qemu"), since: shortfall.base,
                 mayDiffer: mayDiffer)
             rehearsals.append(rehearsal)
         }

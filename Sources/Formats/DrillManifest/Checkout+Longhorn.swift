@@ -21,7 +21,7 @@ extension Checkout {
 
     /// Finds the project that has the profile which the settings choose, and returns both.
     package static func chosen(by settings: Settings) throws -> (project: Checkout, profile: String) {
-        let found = try Checkout(environment: settings.variables)
+        let found = try settings.project ?? Checkout(environment: settings.variables)
         let name = settings.profile ?? found.chosenProfile(environment: settings.variables)
         return (found.project(ofProfile: name), name)
     }

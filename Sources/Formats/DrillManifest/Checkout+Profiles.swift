@@ -5,7 +5,9 @@ extension Checkout {
     package static let defaultProfile = "cluster"
 
     /// The file in which `drillctl use` remembers a choice; git ignores it.
-    private var choiceFile: String { "\(kind == .repository ? profiles : stateFolder)/.drill-profile" }
+    private var choiceFile: String {
+        "\(kind == .repository ? Snapshot.original(of: profiles) : stateFolder)/.drill-profile"
+    }
     private var profiles: String { "\(path)/\(kind == .repository ? "drills" : "Fixtures")" }
 
     /// The names of all profiles, sorted: the folders with a manifest.

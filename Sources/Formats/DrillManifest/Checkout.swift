@@ -78,7 +78,7 @@ package struct Checkout: Sendable {
 
     /// The folder for `evidence/`: the project, the clone around an example, or an installation's XDG state folder.
     package var stateFolder: String {
-        guard kind == .installation else { return enclosingClone ?? path }
+        guard kind == .installation else { return Snapshot.original(of: enclosingClone ?? path) }
         let variables = Settings.current.variables
         let state = variables["XDG_STATE_HOME"] ?? "\(variables["HOME"] ?? NSHomeDirectory())/.local/state"
         return "\(state)/recovery-drills"

@@ -10,15 +10,8 @@ extension ProfileFiles {
         package let seed: SeededClone
         /// The clone's files, including uncommitted edits.
         package let tree: WorkingTree
-        /// Git's tree id at the time the files were listed; nil if they differed from HEAD.
-        fileprivate let listed: String?
-
         /// Git's tree id of the clone, which verdicts are bound to, or ``edited``.
-        ///
-        /// A commit while the lab was being built is an edit too: nobody can tell which files the lab got.
-        package var content: String {
-            WorkingTree.committedContent(of: tree.folder).flatMap { $0 == listed ? $0 : nil } ?? Self.edited
-        }
+        package let content: String
 
         /// Turns a path in `~/lab` into one in the clone, `clones/app/a.yml` into `a.yml`; nil if it is outside the clone.
         package func ownPath(of path: String) -> String? {
@@ -38,8 +31,9 @@ extension ProfileFiles {
     {
         var files = self
         let own = ownPaths
+        let origin = original ?? folder
         files.clones = try SeededClone.all(in: manifest.document, among: own).map { seed in
-            let path = copies[seed.name] ?? seed.worktree(from: original ?? folder)
+            let path = copies[seed.name] ?? seed.worktree(from: Snapshot.original(of: origin))
             guard let top = try? WorkingTree.top(around: path) else {
                 throw seed.node.error("there is no clone at this path: clone the repository to \(path)")
             }
@@ -51,8 +45,10 @@ extension ProfileFiles {
                 throw seed.node.error(
                     "a sandbox has this clone at \(seed.place); move or rename your \(taken)")
             }
-            return Clone(
-                seed: seed, tree: try WorkingTree(of: top), listed: WorkingTree.committedContent(of: top))
+            let needsCopy = Snapshot.contains(origin) && copies[seed.name] == nil
+            let tree = try WorkingTree(of: needsCopy ? Snapshot.place(of: top) : top)
+            let content = WorkingTree.committedContent(of: tree.folder) ?? Clone.edited
+            return Clone(seed: seed, tree: tree, content: content)
         }
         return files
     }

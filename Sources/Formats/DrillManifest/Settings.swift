@@ -9,6 +9,8 @@ package struct Settings: Sendable {
 
     /// All environment variables, for code that looks up its own folders and keys.
     package let variables: [String: String]
+    /// The project in a run's ``Snapshot``; nil to find it from the current folder, and to read it as it is now.
+    package var project: Checkout?
     /// The profile; nil for the one that the project has remembered.
     package var profile: String?
     /// The provider; nil for the profile's own.

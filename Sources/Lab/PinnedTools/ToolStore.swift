@@ -72,9 +72,11 @@ package struct ToolStore {
             let downloaded = try await download.fetch(tools)
             let named = all.flatMap { $0.keys(on: architecture) }
             if try lock.admit(downloaded, keeping: named, on: platform), isLockCommitted {
-                progress.note(
-                    "wrote \(lockFolder)/\(ToolLock.fileName); commit it, or the gate accepts no verdict"
-                )
+                // A run has written only the lock of its snapshot.
+                let own = Snapshot.original(of: lockFolder)
+                var ownLock = try ToolLock(in: own)
+                try ownLock.admit(downloaded, keeping: named, on: platform)
+                progress.note("wrote \(own)/\(ToolLock.fileName); commit it, or the gate accepts no verdict")
             }
             try staging.keep("tools", as: folder(of: tools, under: lock))
         }

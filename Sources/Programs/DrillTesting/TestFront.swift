@@ -14,7 +14,7 @@ enum TestFront {
     private static let selection = Selection(ofTests: .current)
     private static let made = Result<Runner, any Error> {
         try Settings.current.checkSwitches()
-        return try Runner(selection, in: DrillEnvironment(settings: .current), as: .on(.verdicts))
+        return try Runner(selection, in: DrillEnvironment(settings: .current.forRun()), as: .on(.verdicts))
     }
 
     /// The runner of this process.
@@ -76,6 +76,7 @@ enum TestFront {
         var status = Runner.Status.nothingRan
         do { status = try runner.conclude(expectsAll: isByMake) } catch { Reporter.shared.tell("\(error)") }
         _ = fflush(nil)
+        Snapshot.remove()
         if status != .passed { _exit(status.rawValue) }
     }
 

@@ -51,12 +51,6 @@ package struct ContainerMachines: Provider {
         return try Checkpoint(entry, over: [], runtime: runtime)
     }
 
-    /// Whether the plays are still those of the checkpoint.
-    package func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool {
-        try Self.key(over: checkpoint.runtime.image, for: builder).digest
-            == checkpoint.description.digests["plays"]
-    }
-
     /// Boots machines from the image's files.
     package func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox {
         try await builder.boot(ContainerRuntime(for: builder), from: .image, purpose: purpose)
@@ -66,7 +60,7 @@ package struct ContainerMachines: Provider {
     private static let layout = "containers/4"
 
     /// The digest of all that goes into a checkpoint.
-    package static func key(over image: [CacheEntry], for builder: CheckpointBuilder) throws -> CacheKey {
+    private static func key(over image: [CacheEntry], for builder: CheckpointBuilder) throws -> CacheKey {
         var key = try builder.provisionedKey(over: image)
         key.add("layout", string: layout)
         return key

@@ -50,11 +50,6 @@ package struct VirtualMachines: Provider {
         return try Checkpoint(entry, over: [provisioned], runtime: runtime)
     }
 
-    /// Whether the image's recipe and the plays are still those of the checkpoint.
-    package func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool {
-        try PackedDisks(builder: builder).isCurrent(checkpoint)
-    }
-
     /// Boots machines from the image's disk.
     package func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox {
         let runtime = try await QEMURuntime(for: builder)

@@ -16,7 +16,6 @@ import Testing
         await sandbox.close()
         #expect(lab.calls.withLock { $0 } == ["awaken", "verifyHealthy", "handOver"])
         #expect(stages[.clocks] == nil)
-        #expect(try builder.isCurrent(checkpoint))
         #expect(checkpoint.description.provider == "containers" && checkpoint.virtualization == nil)
         await #expect(throws: MachineError.self) {
             try await builder.restore(checkpoint, purpose: "a test", clockOffset: .seconds(60))

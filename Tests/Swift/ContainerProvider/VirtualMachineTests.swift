@@ -15,7 +15,6 @@ struct VirtualMachineTests {
         let checkpoint = try await builder.checkpoint()
         #expect(
             checkpoint.description.strength == .disksAndMemory && checkpoint.description.provider == "qemu")
-        #expect(try builder.isCurrent(checkpoint))
         try await builder.restore(checkpoint, purpose: "a test", use: .visit).closing { sandbox in
             let (one, two) = try (sandbox.machine("one"), sandbox.machine("two"))
             #expect(

@@ -44,9 +44,7 @@ struct FakeLab: RunningLab {
             var scenario = try lab.scenario(of: DrillCase(drill: "Broken", name: "one"))
             adjust(&scenario, lab)
             let store = EvidenceStore(root: folder.appending(path: "evidence"))
-            var draft = VerdictDraft(try store.openRun(RunRecord()), of: Checkout(path: folder.path)) { _ in
-                [:]
-            }
+            var draft = VerdictDraft(try store.openRun(RunRecord())) { _ in [:] }
             (draft.baseline, draft.keepsLab) = (Baseline(), keepsLab)
             draft.quietRuns = { _ in
                 QuietRuns(lab: quiet, cache: Cache(root: folder.path), shared: .init(), mayReboot: true)
@@ -221,7 +219,6 @@ private struct NoMachines: Runtime, Provider {
     func hostChecks() -> [HostFinding] { [] }
     func prepare(_ layout: inout NamespaceLayout, for plan: LabPlan, from source: BootSource) {}
     func checkpoint(for builder: CheckpointBuilder) throws -> Checkpoint { throw none }
-    func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool { throw none }
     func bootBlank(for builder: CheckpointBuilder, purpose: String) throws -> Sandbox { throw none }
     func start(_ spec: MachineSpec, at site: Site, from source: BootSource) throws -> any Machine {
         throw none

@@ -102,14 +102,9 @@ import Testing
         let store = EvidenceStore(root: root)
         let state = GameDayState(binding: Self.binding())
         let row = try #require(try Self.plan().rows.first)
-        func run(
-            _ name: String, _ results: [Verdict.Result?], of day: String?, commit: String = "a",
-            runbook: String = "b", plays: String = "c"
-        ) throws {
+        func run(_ name: String, _ results: [Verdict.Result?], of day: String?) throws {
             var record = RunRecord()
             (record.gameDay, record.profile) = (day, "lab")
-            record.commit = commit
-            (record.digests.runbook, record.digests.plays) = (runbook, plays)
             let run = try store.openRun(record)
             for result in results {
                 var draft = Verdict(drill: "NodeKill", case: name)
@@ -133,10 +128,6 @@ import Testing
             try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases) == ["pi1", "pi2"])
         try run("pi1", [.passed], of: state.id)
         try run("pi2", [.passed], of: "another")
-        // Edits that were undone before the end of the game day.
-        try run("pi2", [.passed], of: state.id, commit: "another")
-        try run("pi2", [.passed], of: state.id, runbook: "another")
-        try run("pi2", [.passed], of: state.id, plays: "another")
         #expect(try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases) == ["pi2"])
         try run("pi2", [.failed, .unproven], of: state.id)
         let board = try GameDayBoard(state, in: store)

@@ -64,8 +64,8 @@ struct GateDraftTests {
 
     private func decision(in repository: UsersRepository) throws -> Decision {
         let request = Promotion.Request(
-            repository: repository.path, base: "HEAD~", evidence: "\(repository.path)/evidence",
-            trustedHead: nil,
+            repository: repository.path, base: "HEAD~", pinned: nil,
+            evidence: "\(repository.path)/evidence", trustedHead: nil,
             requiresSignature: false, decided: nil, asked: [])
         return try Promotion.decide(request).decision
     }

@@ -65,6 +65,30 @@ struct LabRevisionsTests {
         #expect(error?.what.contains("other repositories have no uncommitted edits") == true)
     }
 
+    @Test func `the usual base is where the branch left the remote's default branch`() throws {
+        func usual(in here: UsersRepository) throws -> [String] {
+            let bases = try LabRevisions(of: project.profile(), in: checkout, since: nil, here: here.path)
+            defer { bases.remove() }
+            return [bases.name] + bases.files
+        }
+        try project.shell("git tag pushed; echo harmful >committed.yml")
+        try project.commit()
+        try project.write("edited", to: "site.yml")
+        #expect(try usual(in: project) == ["HEAD", "site.yml"])
+        try project.shell("git update-ref refs/remotes/origin/main pushed")
+        #expect(try usual(in: project) == ["origin/main", "committed.yml", "site.yml"])
+        let commit = "git -c user.name=t -c user.email=t@example.org commit-tree -m m"
+        let emptyTree = "$(git mktree </dev/null)"
+        try project.shell("git update-ref refs/remotes/origin/main $(\(commit) -p pushed \(emptyTree))")
+        #expect(try usual(in: project) == ["this branch left origin/main", "committed.yml", "site.yml"])
+        try project.shell("git update-ref refs/remotes/origin/main $(\(commit) \(emptyTree))")
+        #expect(try usual(in: project) == ["HEAD, as the profile has not come from origin/main", "site.yml"])
+
+        try pages.shell("git update-ref refs/remotes/origin/main HEAD; echo new >index.html")
+        try pages.commit()
+        #expect(try usual(in: pages) == ["origin/main", "site.yml", page])
+    }
+
     @Test func `all files of a new clone are part of the change`() throws {
         let other = try UsersRepository(["chart.yml": "new"])
         try other.commit()

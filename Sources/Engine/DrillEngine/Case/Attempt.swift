@@ -95,11 +95,6 @@ struct Attempt: Sendable {
         var verdict = verdict
         if hasRunWithoutPassing, !record.withholdsOutput { saveDetails(of: &verdict) }
         lab.backupOutput.end(with: record, logs: logs)
-        // Playbooks and scripts are read from the Git checkout while the drill runs. If the checkout was edited since the
-        // run began, the drill may have tested that edit. The verdict is then marked as `dirty`.
-        let commit = await Commit(of: lab.draft.checkout)
-        let isCheckoutEdited = commit.dirty || commit.id != verdict.commit
-        if isCheckoutEdited { verdict.dirty = true }
         return (try evidence.finish(verdict), evidence)
     }
 

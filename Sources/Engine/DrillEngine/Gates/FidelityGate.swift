@@ -58,7 +58,6 @@ extension DrillFixture {
         other.settings = environment.settings
         var fixture = DrillFixture(environment: other, builder: builder, checkpoint: checkpoint)
         fixture.subject = subject
-        fixture.preparedAt = preparedAt
         fixture.observesAgain = observesAgain
         return fixture
     }

@@ -30,7 +30,8 @@ struct Idempotence {
             await run.note("The plays could reach the hosts under `downloads`.")
         }
         let timings = try Cache.standard().timings.of(
-            profile: profile.name, provider: testbed.sandbox.provider.name, in: profile.folder)
+            profile: profile.name, provider: testbed.sandbox.provider.name,
+            in: Snapshot.original(of: profile.folder))
         let progress = BringUp(timings: timings) { run.say($0) }
         try await downloads.offer(in: testbed, progress: progress) { testbed in
             try await replay(profile.playbooks, in: profile.viewOfPlays(in: testbed), recordingIn: run)

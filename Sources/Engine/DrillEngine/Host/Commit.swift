@@ -26,7 +26,7 @@ package struct Commit: Sendable, Equatable {
             "status", "--porcelain", "--untracked-files=all", "--ignore-submodules=none",
         ])
         // Git can be told to hide a new or edited file from `git status`. A drill would still compile or run that file.
-        let hasHiddenNewFiles = hasUntrackedSources(checkout, asking: git)
+        let hasHiddenNewFiles = hasUntrackedSources(checkout)
         let mayHaveHiddenEdits = hasMarkedFiles(checkout, asking: git)
         return status != "" || hasHiddenNewFiles || mayHaveHiddenEdits
     }
@@ -34,11 +34,13 @@ package struct Commit: Sendable, Equatable {
     /// Whether this tool's own repository has a source file that was never added to git; true if git fails.
     ///
     /// Unlike `git status`, this also finds a file that a personal setting hides, such as `.git/info/exclude`.
-    private static func hasUntrackedSources(_ checkout: Checkout, asking git: Git) -> Bool {
+    private static func hasUntrackedSources(_ checkout: Checkout) -> Bool {
         // A user's repository needs no such search. There, a file that is hidden from `git status` is never copied into
         // the sandbox.
         let isUsersRepository = checkout.kind == .repository
         if isUsersRepository { return false }
+        // A snapshot lacks such a file, but this program was compiled from the original.
+        let git = Git(in: Snapshot.original(of: checkout.path))
         // Skip only the files that a `.gitignore` lists. Those rules are committed, so everyone can see them.
         let command = ["ls-files", "--others", "--exclude-per-directory=.gitignore", "--"]
         guard let untrackedFiles = git.answer(command + checkout.drilledFolders) else { return true }

@@ -1,4 +1,5 @@
 package import DrillLab
+import DrillManifest
 import Foundation
 package import Machines
 
@@ -11,7 +12,7 @@ package struct FailedBuildMark: Codable, Sendable, Equatable {
 
     private static let fileName = "kept.json"
 
-    package init(of profile: Profile) { profileFolder = profile.folder }
+    package init(of profile: Profile) { profileFolder = Snapshot.original(of: profile.folder) }
 
     /// Returns nil if the sandbox was not kept after a failed build.
     init?(in folder: String) {

@@ -117,7 +117,7 @@ package actor CurrentRun {
         let profile = fixture.environment.profile
         let system = try profile.system(in: sandbox)
         let inspection = Inspection(profile: profile, system: system)
-        var draft = VerdictDraft(run, of: fixture.subject.checkout) { try profile.secrets(in: $0) }
+        var draft = VerdictDraft(run) { try profile.secrets(in: $0) }
         draft.quietRuns = fixture.quietRuns
         draft.mayDiffer = fixture.subject.mayDiffer
 

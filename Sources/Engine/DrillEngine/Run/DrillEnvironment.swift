@@ -76,7 +76,6 @@ package struct DrillEnvironment: Sendable {
         try profile.checkParityManifest()
         try checkHost()
         try await cleanUpAfterCrashedRuns()
-        let commit = await Commit(of: checkout)
         let log = BuildLog(in: cache)
         defer { log.close() }
         let progress = progress(loggingTo: log)
@@ -85,9 +84,7 @@ package struct DrillEnvironment: Sendable {
             try await requireFastKVMForLonghorn(tryingImageOf: builder)
             var checkpoint = try await builder.checkpoint()
             if savesDeployment { checkpoint = try await builder.deployed(on: checkpoint) }
-            var fixture = DrillFixture(environment: self, builder: builder, checkpoint: checkpoint)
-            fixture.preparedAt = commit
-            return fixture
+            return DrillFixture(environment: self, builder: builder, checkpoint: checkpoint)
         } catch {
             log.add("error: \(error)")
             throw error

@@ -13,7 +13,7 @@ extension DrillFixture {
         record.shelf = shelf
         let commit = await Commit(of: subject.checkout)
         record.commit = commit.id
-        record.dirty = try isDirty(commit, digests: digests)
+        record.dirty = isDirty(commit, digests: digests)
         record.gameDay = subject.settings.gameDay
         record.digests = digests
 
@@ -61,27 +61,22 @@ extension DrillFixture {
     }
 
     /// Whether the files that the run tests may differ from the files in `commit`.
-    private func isDirty(_ commit: Commit, digests: Digests) throws -> Bool {
-        let commitChangedSincePreparation = preparedAt != nil && preparedAt != commit
+    private func isDirty(_ commit: Commit, digests: Digests) -> Bool {
+        // Outside a snapshot, as under `drillctl watch`, the files can change at any time.
+        let mayChange = !Snapshot.contains(subject.checkout.path)
         let hasEditedClone = digests.clones?.values.contains(ProfileFiles.Clone.edited) == true
-        return try isOutOfDate() || commit.dirty || commitChangedSincePreparation || hasEditedClone
+        return isProgramOutOfDate() || commit.dirty || mayChange || hasEditedClone
     }
 
-    /// Returns whether this program or the lab is older than its source files, and tells the user if so.
-    private func isOutOfDate() throws -> Bool {
+    /// Returns whether this program is older than its source files, and tells the user if so.
+    private func isProgramOutOfDate() -> Bool {
         let checkout = subject.checkout
-        var reasons: [String] = []
-        if checkout.isSourceOfThisProgram, let source = BuildAge.own.newerSource(in: checkout.path) {
-            reasons.append("this program is older than \(source)")
-        }
-        if try !builder.isCurrent(checkpoint) {
-            reasons.append("image or plays were edited since this lab was built")
-        }
-        for reason in reasons {
-            let command = checkout.advice("run", inClone: "drill")
-            environment.say(
-                "\(reason), so its evidence is marked as coming from a dirty tree; next: \(command)")
-        }
-        return !reasons.isEmpty
+        guard checkout.isSourceOfThisProgram,
+            let source = BuildAge.own.newerSource(in: Snapshot.original(of: checkout.path))
+        else { return false }
+        environment.say(
+            "this program is older than \(source), so its evidence is marked as coming from a dirty tree; "
+                + "next: \(checkout.advice("run", inClone: "drill"))")
+        return true
     }
 }

@@ -1,6 +1,5 @@
 import Basics
 import DrillLab
-package import DrillManifest
 package import Evidence
 
 /// The facts for a verdict that are known before the case begins, such as the commit.
@@ -29,17 +28,11 @@ package struct VerdictDraft: Sendable {
     package var mayDiffer: [String] = []
     private let began = ContinuousClock.now
     package let run: EvidenceRun
-    /// The checkout that the drills run from; the user may edit it while they run.
-    package let checkout: Checkout
     /// Reads the folder of a sandbox's secrets, and returns each secret under its name.
     let secrets: @Sendable (_ folder: String) throws -> [String: String]
 
-    init(
-        _ run: EvidenceRun, of checkout: Checkout,
-        secrets: @escaping @Sendable (String) throws -> [String: String]
-    ) {
+    init(_ run: EvidenceRun, secrets: @escaping @Sendable (String) throws -> [String: String]) {
         self.run = run
-        self.checkout = checkout
         self.secrets = secrets
         let record = run.record
         verdict.commit = record.commit ?? "unknown"

@@ -7,8 +7,10 @@ import Foundation
 /// The user names the base of the repository that he is in. Of each other one, the uncommitted edits are part of the change.
 /// That makes its verdict one of a dirty tree, so the gate never takes such a mix for the change of one repository.
 package struct LabRevisions: Sendable {
-    /// The commit that the user has named.
+    /// The base's commit, in the repository that the user is in.
     package private(set) var commit = ""
+    /// What the user calls that commit, such as `origin/main`.
+    package let name: String
     /// The project's base; nil if the project is taken as it is.
     package private(set) var project: BaseRevision?
     /// The bases of the clones that have changed, by their names.
@@ -21,16 +23,18 @@ package struct LabRevisions: Sendable {
     /// Checks the bases out; ``remove()`` must follow.
     ///
     /// - Parameters:
-    ///   - here: The top folder of the repository that the user is in, whose base is `base`.
+    ///   - named: The base that the user has named; nil for that of the gate.
+    ///   - here: The top folder of the repository that the user is in.
     ///   - mayBeSame: Whether the change is more than its files, so that none has to differ.
     /// - Throws: `DrillError` if there is no such base, or if nothing differs.
     package init(
-        of profile: Profile, in checkout: Checkout, since base: String, here: String?,
+        of profile: Profile, in checkout: Checkout, since named: String?, here: String?,
         mayBeSame: Bool = false
     ) throws {
         let all = profile.profileFiles.clones
-        let own = all.first { $0.tree.folder == here }
-        if own == nil, let here, here != (try? WorkingTree.top(around: checkout.path)),
+        let own = all.first { Snapshot.original(of: $0.tree.folder) == here }
+        if own == nil, let here,
+            here != (try? WorkingTree.top(around: Snapshot.original(of: checkout.path))),
             FileManager.default.fileExists(atPath: "\(here)/\(ProjectLink.file)")
         {
             throw DrillError(
@@ -38,6 +42,10 @@ package struct LabRevisions: Sendable {
                 next:
                     "name it under `gitops.repositories`, or in a `git` step of `provision`")
         }
+        let base: String
+        (base, name) =
+            try named.map { ($0, $0) }
+            ?? Self.usualBase(in: own?.tree.folder ?? profile.folder, isOfProfile: own == nil)
         do {
             try addProject(checkout, of: profile, since: own == nil ? base : nil)
             for clone in all { try add(clone, since: clone.seed.name == own?.seed.name ? base : nil) }
@@ -58,6 +66,23 @@ package struct LabRevisions: Sendable {
     package func remove() {
         project?.remove()
         for clone in clones.values { clone.remove() }
+    }
+
+    /// The remote's default branch, so that the whole branch is the change; HEAD if there is no remote.
+    private static func usualBase(in folder: String, isOfProfile: Bool) throws -> (
+        revision: String, name: String
+    ) {
+        let branches = try Branches(in: folder)
+        guard let remote = branches.remote else { return ("HEAD", "HEAD") }
+        let git = Git(in: folder)
+        let newest = try branches.base().commit
+        let name = "\(remote)/\(branches.nameOfBase)"
+        // Compared with the newest commit, a branch that is behind would seem to undo the work of others.
+        let shared = git.answer(["merge-base", "HEAD", newest]) ?? newest
+        if isOfProfile, git.answer(["cat-file", "-e", "\(shared):./\(ProfileManifest.fileName)"]) == nil {
+            return ("HEAD", "HEAD, as the profile has not come from \(name)")
+        }
+        return (shared, shared == newest ? name : "this branch left \(name)")
     }
 
     /// - Parameter base: Nil if the user is in another repository.

@@ -15,8 +15,25 @@ extension GateCommand {
         return isGiven.filter(\.value).keys.sorted()
     }
 
-    package func shortfall(signedBy key: SigningKey?) throws -> Shortfall {
-        try Shortfall.find(in: promotion(isForRun: true), key: key)
+    /// A copy of this command that keeps judging the present commits, whatever the user checks out or fetches.
+    package func pinningCommits() throws -> GateCommand {
+        let changed = try LabRepositories.find(around: repository, base: base, pinned: nil).changed
+        var command = self
+        command.pinned = .init(base: changed.base, head: try changed.repository.commit("HEAD"))
+        return command
+    }
+
+    /// The commit that this command judges, if that is no longer HEAD.
+    package var commitLeftBehind: String? {
+        guard let head = pinned?.head, head != (try? Repository(around: repository).commit("HEAD")) else {
+            return nil
+        }
+        return head
+    }
+
+    /// - Parameter hasSnapshot: Whether the run has copied the working trees, which then no longer matter.
+    package func shortfall(signedBy key: SigningKey?, hasSnapshot: Bool = false) throws -> Shortfall {
+        try Shortfall.find(in: promotion(isForRun: true), key: key, hasSnapshot: hasSnapshot)
     }
 
     /// A copy of this command that counts only signed evidence, as in CI.

@@ -51,6 +51,8 @@ package struct GateCommand: ParsableCommand {
     var decided: String?
     @Flag(help: "Print one JSON object.") var json = false
     @Option(help: ArgumentHelp("Write a JUnit report as well.", valueName: "file")) var junit: String?
+    /// The commits with which `--run` has begun.
+    var pinned: LabRepositories.Commits?
 
     /// Creates the command; ArgumentParser requires this initializer.
     package init() {}
@@ -77,7 +79,7 @@ package struct GateCommand: ParsableCommand {
     /// `isForRun` is true for `--run` and `--approve`.
     func promotion(isForRun: Bool) throws -> Promotion {
         let request = Promotion.Request(
-            repository: repository, base: base, evidence: evidence, trustedHead: trustedHead,
+            repository: repository, base: base, pinned: pinned, evidence: evidence, trustedHead: trustedHead,
             requiresSignature: requireSignature || Settings.current.isCI, decided: decided,
             asked: Set(classes),
             isForRun: isForRun)
@@ -90,7 +92,7 @@ package struct GateCommand: ParsableCommand {
             let promotion = try promotion(isForRun: false)
             let changed = promotion.lab.changed
             let refusal = promotion.refusal
-            let head = try changed.repository.commit("HEAD")
+            let head = try pinned?.head ?? changed.repository.commit("HEAD")
             if refusal != nil { beforeRefusal() }
             if !json {
                 print(DecisionText.text(of: promotion.decision, refusal: refusal), terminator: "")

@@ -9,6 +9,8 @@ struct Promotion {
         let repository: String
         /// The revision that the change will be merged into; nil for the default branch.
         let base: String?
+        /// The commits to judge; nil for those that the base and HEAD are now.
+        let pinned: LabRepositories.Commits?
         /// The evidence folder; nil for the default folders.
         let evidence: String?
         /// The path of a file with an earlier hash of the evidence, as `drillctl head` prints it.

@@ -18,7 +18,8 @@ struct ProposedChange {
     let now: Date
 
     static func read(for request: Promotion.Request) throws -> ProposedChange {
-        let lab = try LabRepositories.find(around: request.repository, base: request.base)
+        let lab = try LabRepositories.find(
+            around: request.repository, base: request.base, pinned: request.pinned)
         let now = Date()
         let branch = try EvidenceBranch.read(from: lab.changed.repository)
         if request.isForRun { try branch.requireCompleteClone() }

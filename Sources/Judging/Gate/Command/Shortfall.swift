@@ -40,13 +40,13 @@ package struct Shortfall {
     /// Whether the project signs its evidence, which is so if it has a trusted key.
     package var isSigned: Bool { !promotion.applicable.keys.isEmpty }
 
-    static func find(in promotion: Promotion, key: SigningKey?) throws -> Shortfall {
+    static func find(in promotion: Promotion, key: SigningKey?, hasSnapshot: Bool) throws -> Shortfall {
         let items = promotion.decision.drills.flatMap { drill in
             drill.cases.flatMap { drillCase in missingItems(for: drillCase, of: drill, in: promotion) }
         }
         var problems = missingGrants(in: promotion) + publishingProblems(in: promotion, key: key)
         // The working trees matter only if something has to run.
-        if !items.isEmpty { problems += try workingTreeProblems(in: promotion) }
+        if !items.isEmpty, !hasSnapshot { problems += try workingTreeProblems(in: promotion) }
         return Shortfall(
             items: items, refusal: refusal(in: promotion, besides: problems), promotion: promotion)
     }

@@ -28,6 +28,12 @@ struct LabRepositories {
         }
     }
 
+    /// The commits that a base and HEAD once were.
+    struct Commits: Decodable {
+        let base: String
+        let head: String
+    }
+
     /// The other repositories (clones) that each profile copies into its lab, by profile and then by the clone's name.
     typealias ClonesByProfile = [String: [String: Member]]
 
@@ -40,16 +46,21 @@ struct LabRepositories {
 
     /// Finds the repository that contains a folder, and the project, which is often the same repository.
     ///
-    /// - Parameter revision: The base of the change; nil for the repository's default branch.
-    static func find(around folder: String, base revision: String?) throws -> LabRepositories {
+    /// - Parameters:
+    ///   - revision: The base of the change; nil for the repository's default branch.
+    ///   - pinned: The commits to judge; nil for those that the base and HEAD are now.
+    static func find(around folder: String, base revision: String?, pinned: Commits?) throws
+        -> LabRepositories
+    {
         let repository = try Repository(around: folder)
         let base: (name: String, commit: String)
         if let revision {
-            base = (revision, try repository.commit(revision))
+            base = (revision, try pinned?.base ?? repository.commit(revision))
         } else {
-            base = try Branches(in: repository.path).base()
+            let usual = try Branches(in: repository.path).base()
+            base = (usual.name, pinned?.base ?? usual.commit)
         }
-        let head = try repository.merging(base, into: repository.commit("HEAD"))
+        let head = try repository.merging(base, into: pinned?.head ?? repository.commit("HEAD"))
         let changed = Member(repository: repository, baseName: base.name, base: base.commit, head: head)
         return LabRepositories(changed: changed, project: try findProject(of: changed))
     }

@@ -36,7 +36,7 @@ extension ManifestCase {
             // Production's data must have no way out, not even to the hosts that other drills reach.
             try await testbed.sandbox.network.stopProxy()
             return try await system.backups.open(
-                realBackups, ofProfileIn: profile.folderInClone ?? profile.folder)
+                realBackups, ofProfileIn: Snapshot.original(of: profile.folderInClone ?? profile.folder))
         }
         // Production's backup lacks the clients' table, so create it again, but only after `expect` has found the data.
         guard !expect.probes.isEmpty, let findData = scenario.expect else { return }

@@ -10,8 +10,14 @@ extension Checkout {
     {
         let folder = try folder(ofProfile: name)
         let file = "\(folder)/\(ProfileManifest.fileName)"
-        return try Profile(
-            name: name, manifest: ProfileManifest(folder: folder, name: relativePath(of: file)),
-            collections: ansibleCollections, otherRunbook: settings.runbook)
+        do {
+            return try Profile(
+                name: name, manifest: ProfileManifest(folder: folder, name: relativePath(of: file)),
+                collections: ansibleCollections, otherRunbook: settings.runbook)
+        } catch  where Snapshot.contains(path) {
+            // The original has the better message: a file that git ignores is simply missing here.
+            _ = try Checkout(path: Snapshot.original(of: path)).profile(named: name, as: settings)
+            throw error
+        }
     }
 }

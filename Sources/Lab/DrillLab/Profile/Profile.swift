@@ -64,6 +64,7 @@ package final class Profile: Sendable {
         self.name = name
         self.manifest = manifest
         profileFiles = try manifest.files.withClones(of: manifest, original: original, copies: clones)
+        let original = Snapshot.original(of: original ?? manifest.files.folder)
         source = try Self.runbook(of: manifest, or: otherRunbook)
         operatorSide = OperatorSide(manifest: manifest, collections: collections)
         networks = try manifest.production.networks.map { node in

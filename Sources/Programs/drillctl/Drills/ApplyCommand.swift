@@ -31,8 +31,8 @@ struct ApplyCommand: AsyncParsableCommand {
             changed file can take effect in the lab.
 
             Examples:
-              $ drillctl apply                      what is not committed yet
-              $ drillctl apply --base origin/main   the whole branch
+              $ drillctl apply                      the whole branch
+              $ drillctl apply --base HEAD          what is not committed yet
               $ drillctl apply --may-differ 'db: column customers.fax'
               $ drillctl apply --may-differ 'outage: 2m'
               $ drillctl apply --image shop.tar     an image that CI has built
@@ -40,8 +40,11 @@ struct ApplyCommand: AsyncParsableCommand {
               $ drillctl apply --bad-night          also twice, and with a revert
             """)
 
-    @Option(help: ArgumentHelp("The revision that production runs.", valueName: "rev"))
-    var base = "HEAD"
+    @Option(
+        help: ArgumentHelp(
+            "The revision that production runs. By default the remote's default branch, or HEAD without a remote.",
+            valueName: "rev"))
+    var base: String?
     @Option(
         help: ArgumentHelp(
             "First run this drill in the same sandbox. With `realBackups`, the change so meets production's data.",
@@ -64,11 +67,12 @@ struct ApplyCommand: AsyncParsableCommand {
 
     func run() async throws {
         if Reporter.shared.level == .normal { Reporter.shared.showCases(.brief) }
-        var environment = try choice.environment()
+        var environment = try choice.environmentForRun()
         environment.settings.recordings = record
         var rehearsal = try Rehearsal(
             in: environment, since: base, mayDiffer: losses.mayDiffer, archives: image)
         defer { rehearsal.remove() }
+        tell(rehearsal.heading)
         rehearsal = try await rehearsal.buildingImages()
         rehearsal.firstDrill = after
         if badNight { rehearsal.variants += Verdict.ChangeVariant.allCases }

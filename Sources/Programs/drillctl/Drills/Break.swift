@@ -39,7 +39,7 @@ struct Break: AsyncParsableCommand {
     @OptionGroup var choice: ProfileChoice
 
     func run() async throws {
-        let environment = try choice.environment()
+        let environment = try choice.environmentForRun()
         let cases = try CaseSelection.cases(
             of: environment.profile, drills: [drill], matching: caseName.map { [$0] } ?? [])
         let possible = cases.filter { environment.skipping($0) == nil }

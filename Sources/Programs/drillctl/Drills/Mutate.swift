@@ -41,7 +41,7 @@ struct Mutate: AsyncParsableCommand {
     @OptionGroup var output: OutputChoice
 
     func run() async throws {
-        let environment = try choice.environment()
+        let environment = try choice.environmentForRun()
         let chosen = try CaseSelection.cases(of: environment.profile, drills: [drill], matching: cases.texts)
         for skipped in chosen.compactMap(environment.skipping) {
             tell("left out, since it needs --provider qemu: \(skipped.case)")

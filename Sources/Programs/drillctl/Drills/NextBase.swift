@@ -7,7 +7,7 @@ import Machines
 
 /// Builds the changed lab in the background, so that it is in the cache when the next change needs it as its base.
 ///
-/// Another process builds it from a copy of the project, so the build continues after the verdict and during new edits.
+/// Another process builds it from the run's snapshot, so the build continues after the verdict and during new edits.
 actor NextBase {
     private let environment: DrillEnvironment
     private var process: DetachedProcess?
@@ -17,9 +17,9 @@ actor NextBase {
     /// Starts the build; a failure to start is ignored, since the build only saves time.
     func start() {
         guard process == nil else { return }
-        let options = ["--profile", environment.profile.name, "--provider", environment.provider.name]
         process = try? DetachedProcess.start(
-            ["supervise", "--next-base"] + options, log: "\(environment.runs.root)/next-base.log")
+            Supervise.arguments(for: environment) + ["--next-base"],
+            log: "\(environment.runs.root)/next-base.log")
     }
 
     /// Lets the build go on after this command has ended, unless the cache has that lab already.
@@ -28,7 +28,7 @@ actor NextBase {
         guard (try? await environment.builder(reportingTo: silent).hasCheckpoint()) == false else { return }
         start()
         guard let process else { return }
-        // Wait until the build has copied the project. Otherwise an edit right after this command would get into the copy.
+        // Wait until the build has copied the snapshot, which ends with this command.
         for await _ in process.lines { break }
         environment.say(
             "process \(process.pid) builds the lab with this change, as the base of your next one")
@@ -41,20 +41,13 @@ actor NextBase {
         await Task { for await _ in process.lines {} }.value
     }
 
-    /// Copies the project and builds its checkpoint; this runs in the background process.
+    /// Builds the checkpoint; this runs in the background process, once that has its own snapshot.
     static func build(_ environment: DrillEnvironment) async throws {
-        let profile = environment.profile
-        let copy = try await ScratchProject(copying: environment.checkout)
-        defer { copy.remove() }
         // `leave()` waits for this line.
         answer("the project is copied")
         // Lower the priority, so that the lab being judged goes first. With autogroups, the session has one too.
         setpriority(__priority_which_t(PRIO_PGRP.rawValue), 0, 10)
         try? "10".write(toFile: "/proc/self/autogroup", atomically: false, encoding: .utf8)
-        let place = environment.checkout.relativePath(of: profile.folder)
-        let later = try DrillEnvironment(
-            checkout: copy.checkout, profile: profile.counterpart(in: copy.checkout, at: place),
-            provider: environment.provider, say: tell)
-        _ = try await later.builder().checkpoint()
+        _ = try await environment.builder().checkpoint()
     }
 }

@@ -33,7 +33,7 @@ struct ParityCommand: AsyncParsableCommand {
     func run() async throws {
         // Read the file first, so that a mistake in it shows before the lab is built.
         let facts = try prod.map { try ProdFacts(contentsOf: $0) }
-        let environment = try choice.environment()
+        let environment = try choice.environmentForRun()
         let gate = Parity.gate(of: environment.profile, prod: facts)
         let runner = Runner(Selection.Chosen(gates: [gate]), in: environment)
         let verdict = try await Interrupt.guarding("the run") {

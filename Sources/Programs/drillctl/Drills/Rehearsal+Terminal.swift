@@ -16,8 +16,6 @@ extension Rehearsal {
     func run(buildingNextBase: Bool = false, beside: @escaping @Sendable () async -> Void = {}) async throws
         -> Outcome
     {
-        let shown = archives + change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
-        tell("changed since \(change.base.prefix(12)): \(shown.joined(separator: ", "))")
         let runner = Runner(Selection.Chosen(), in: environment)
         let nextBase = buildingNextBase && needsMachines ? NextBase(of: environment) : nil
         do {

@@ -52,7 +52,7 @@ struct Run: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var environment = try choice.environment()
+        var environment = try choice.environmentForRun()
         environment.settings.recordings = record
         let runner = try Runner(selection, in: environment)
         if stale, runner.chosen.cases.isEmpty { return answer("no drill is stale, so none is run") }

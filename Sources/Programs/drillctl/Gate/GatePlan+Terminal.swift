@@ -30,10 +30,11 @@ extension GatePlan {
     private static func passes(_ work: Work) async throws -> Bool {
         switch work {
         case .apply(let rehearsal, let next):
-            try await rehearsal.run { if let next { await buildQuietly(next) } } != .notPassed
+            tell(rehearsal.heading)
+            return try await rehearsal.run { if let next { await buildQuietly(next) } } != .notPassed
         case .controls(let drills, let runner, let environment):
-            try await passes(controlsOf: drills, beside: runner, in: environment)
-        case .drills(let runner): try await runner.passes(stopsEarly: true)
+            return try await passes(controlsOf: drills, beside: runner, in: environment)
+        case .drills(let runner): return try await runner.passes(stopsEarly: true)
         }
     }
 

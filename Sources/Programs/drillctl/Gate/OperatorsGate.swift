@@ -51,8 +51,11 @@ struct OperatorsGate: AsyncParsableCommand {
             print(refusal.text, terminator: "")
             throw ExitStatus.no
         }
+        let leftBehind = finalGate.commitLeftBehind
+        if let leftBehind { tell("HEAD has moved, and this decision is about \(leftBehind.prefix(12))") }
         try finalGate.run(beforeRefusal: prepareHook)
-        try gate.preparePush(isAccepted: true)
+        // After an acceptance, the script may add a commit to the branch that is checked out.
+        try gate.preparePush(isAccepted: leftBehind == nil)
     }
 
     private struct RefusedRun: Error { let text: String }
@@ -68,9 +71,11 @@ struct OperatorsGate: AsyncParsableCommand {
             tell("approved: \(files.inWords)")
         }
         guard runs else { return gate }
-        let shortfall = try gate.shortfall(signedBy: key)
-        try await runAndPublish(shortfall, signedBy: key)
-        return shortfall.isSigned ? gate.requiringSignature : gate
+        var pinned = self
+        pinned.gate = try gate.pinningCommits()
+        let shortfall = try pinned.gate.shortfall(signedBy: key)
+        try await pinned.runAndPublish(shortfall, signedBy: key)
+        return shortfall.isSigned ? pinned.gate.requiringSignature : pinned.gate
     }
 
     /// Runs the missing drills and checks, and commits their evidence even if they fail.
@@ -94,7 +99,7 @@ struct OperatorsGate: AsyncParsableCommand {
         while shortfall.refusal == nil, applied.isDisjoint(with: shortfall.casesToApply) {
             guard try await passes(shortfall), !shortfall.casesToApply.isEmpty else { return }
             applied.formUnion(shortfall.casesToApply)
-            shortfall = try gate.shortfall(signedBy: key)
+            shortfall = try gate.shortfall(signedBy: key, hasSnapshot: true)
         }
     }
 

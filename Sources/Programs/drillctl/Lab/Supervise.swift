@@ -2,6 +2,7 @@ import ArgumentParser
 import Boundary
 import DrillEngine
 import DrillLab
+import DrillManifest
 import Evidence
 import Foundation
 import Machines
@@ -13,21 +14,31 @@ struct Supervise: AsyncParsableCommand {
 
     @OptionGroup var choice: ProfileChoice
     @Flag(help: "Build the checkpoint, and keep its sandbox only if that fails.") var onlyBuild = false
-    @Flag(help: "Build the checkpoint from a copy of the project, at a low priority.") var nextBase =
-        false
+    @Flag(help: "Build the checkpoint at a low priority.") var nextBase = false
+    @Option(help: "The project in the snapshot of the run that needs the checkpoint.") var snapshot: String?
+
+    /// The command line of a supervisor that reads the same files as `environment`.
+    static func arguments(for environment: DrillEnvironment) -> [String] {
+        let project = environment.settings.project?.path ?? ""
+        return ["supervise", "--profile", environment.profile.name, "--provider", environment.provider.name]
+            + (Snapshot.contains(project) ? ["--snapshot", project] : [])
+    }
+
+    private func settings() throws -> Settings {
+        var settings = choice.settings
+        settings.project = try snapshot.map { Checkout(path: try Snapshot.adopt($0)) }
+        return settings
+    }
 
     func run() async throws {
         if nextBase {
-            let environment = try choice.environment()
+            let environment = try DrillEnvironment(settings: settings(), say: tell)
             return try await Interrupt.guarding("the build") { try await NextBase.build(environment) }
         }
-        let profile = choice.profile
-        let provider = choice.provider
         let onlyBuild = onlyBuild
         do {
-            try await Interrupt.guarding("the lab") {
-                try await Self.own(profile, on: provider, onlyBuild: onlyBuild)
-            }
+            let settings = try settings()
+            try await Interrupt.guarding("the lab") { try await Self.own(settings, onlyBuild: onlyBuild) }
         } catch let code as ExitCode {
             throw code
         } catch {
@@ -37,8 +48,8 @@ struct Supervise: AsyncParsableCommand {
     }
 
     /// Brings a sandbox up, and keeps it until this task is cancelled or its namespace ends.
-    private static func own(_ profile: String?, on provider: String?, onlyBuild: Bool) async throws {
-        let environment = try DrillEnvironment(profile: profile, provider: provider) { report(.says($0)) }
+    private static func own(_ settings: Settings, onlyBuild: Bool) async throws {
+        let environment = try DrillEnvironment(settings: settings) { report(.says($0)) }
         let keeper = Keeping.isWanted(for: environment) ? BuildKeeper() : nil
         let sandbox: Sandbox?
         do {
@@ -49,7 +60,9 @@ struct Supervise: AsyncParsableCommand {
             guard let kept = keeper?.kept else { throw failure }
             return try await kept.sandbox.closing { _ in
                 guard let lab = FailedBuild(kept) else { throw failure }
-                let keeping = try Keeping(lab, of: environment)
+                // Whoever enters the lab to find the cause works on his own files, and not on a snapshot.
+                let own = try? DrillEnvironment(profile: settings.profile, provider: settings.provider)
+                let keeping = try Keeping(lab, of: own ?? environment)
                 report(keeping.report(of: failure))
                 leaveCaller()
                 await keeping.serve()

@@ -27,6 +27,9 @@ struct ProfileChoice: ParsableArguments {
         try DrillEnvironment(settings: settings, say: say)
     }
 
+    /// The same for a command that writes verdicts, which later edits must not reach.
+    func environmentForRun() throws -> DrillEnvironment { try DrillEnvironment(settings: settings.forRun()) }
+
     /// The chosen profile alone, for commands that start no machine.
     func load() throws -> Profile {
         let (project, name) = try Checkout.chosen(by: settings)

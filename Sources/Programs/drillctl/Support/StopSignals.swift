@@ -1,5 +1,6 @@
 import Basics
 import Dispatch
+import DrillManifest
 import Foundation
 import Synchronization
 
@@ -37,6 +38,7 @@ final class StopSignals: Sendable {
     /// Ends the process by the signal itself, because a shell does not stop its script for a mere exit status.
     static func end(by number: Int32) -> Never {
         signal(number, SIG_DFL)
+        Snapshot.remove()
         // Dispatch threads block signals, so unblock them before `raise`.
         var none = sigset_t()
         sigemptyset(&none)

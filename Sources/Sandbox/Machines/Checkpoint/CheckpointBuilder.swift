@@ -68,13 +68,4 @@ package struct CheckpointBuilder: Sendable {
 
     /// How many sandboxes wait for their turn on this host; a new lab would come after them all.
     package func waiting() async throws -> Int { try await Admission(runs: runs).waiting() }
-
-    /// Whether the files that a checkpoint was built from are still the same.
-    ///
-    /// A drill may have waited for hours between finding its checkpoint and restoring it.
-    ///
-    /// - Throws: An error if one of these files cannot be read.
-    package func isCurrent(_ checkpoint: Checkpoint) throws -> Bool {
-        try provider.isCurrent(checkpoint, for: self)
-    }
 }

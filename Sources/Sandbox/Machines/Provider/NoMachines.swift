@@ -31,8 +31,6 @@ package struct NoMachines: Provider {
         return try Checkpoint(entry, over: [], runtime: EmptyRuntime())
     }
 
-    package func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) -> Bool { true }
-
     package func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox {
         try await builder.boot(EmptyRuntime(), from: .image, purpose: purpose)
     }

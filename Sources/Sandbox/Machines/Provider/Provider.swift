@@ -38,9 +38,6 @@ package protocol Provider: Sendable {
     /// The checkpoint of the builder's profile: found in the cache, or built.
     func checkpoint(for builder: CheckpointBuilder) async throws -> Checkpoint
 
-    /// Whether the files that a checkpoint of this provider was built from are still the same.
-    func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool
-
     /// A new sandbox of machines that have the builder's image and nothing else.
     func bootBlank(for builder: CheckpointBuilder, purpose: String) async throws -> Sandbox
 }

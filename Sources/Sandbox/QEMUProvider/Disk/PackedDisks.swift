@@ -65,17 +65,6 @@ struct PackedDisks {
         return (entry, ["image": runtime.blank.key, "plays": entry.key])
     }
 
-    /// Whether a checkpoint's `plays` digest still matches the profile's files.
-    func isCurrent(_ checkpoint: Checkpoint) throws -> Bool {
-        // The last two entries are the kernel and the blank disk. Without them, the image is that of the containers.
-        let image = checkpoint.runtime.image
-        let key =
-            try builder.plan.playsNeedVMs
-            ? builder.provisionedKey(over: image)
-            : ContainerMachines.key(over: image.dropLast(2), for: builder)
-        return key.digest == checkpoint.description.digests["plays"]
-    }
-
     /// The layer that makes a Debian tree bootable, with the kernel and its initrd beside it.
     private func kernel(for debian: [CacheEntry]) async throws -> CacheEntry {
         var key = CacheKey()

@@ -1,0 +1,2 @@
+maxAgeDays: 40
+grants: []

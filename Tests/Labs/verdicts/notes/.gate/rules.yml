@@ -1,0 +1,2 @@
+rules:
+  - {paths: ["**"], classes: [ansible], why: the lab}
