@@ -7,11 +7,13 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 
+import row_rules
+import statements as watched
 from configuration import Configuration
 from large_tables import Table
 from place import Json, Place, Unreadable, label
 from processes import Process
-from rows import DATABASE_KINDS, add_details, add_statement, definition, parse, position, printed_rows
+from rows import DATABASE_KINDS, Words, add_details, add_statement, definition, parse, position, printed_rows
 
 # The client may be beside the server, in a folder that only the container's own PATH has.
 CLIENT = 'PATH=$PATH:$0:$0/../bin; exec "$(command -v mariadb || command -v mysql)" "$@"'
@@ -34,6 +36,12 @@ CATALOG = f"""USE information_schema; /*!80003 SET SESSION information_schema_st
         WHERE table_schema {OWN} AND data_type IN ('timestamp', 'datetime') AND column_default LIKE 'current_t%';
     SELECT 'target', table_schema, table_name, CONCAT(column_name, '/', referenced_table_name) FROM key_column_usage
         WHERE table_schema {OWN} AND referenced_table_schema = table_schema;
+    SELECT 'rule', table_schema, table_name, CONCAT_WS('\\t', column_name, column_type, is_nullable = 'NO',
+        extra <> '' OR coalesce(column_default, 'NULL') <> 'NULL') FROM columns WHERE table_schema {OWN};
+    SELECT 'key', table_schema, table_name,
+        CONCAT_WS('\\t', coalesce(max(referenced_table_name), ''), GROUP_CONCAT(column_name SEPARATOR '\\t'))
+        FROM key_column_usage WHERE table_schema {OWN}
+        GROUP BY table_schema, table_name, constraint_name, referenced_table_name;
     SELECT 'next', table_schema, table_name, auto_increment FROM tables WHERE table_schema {OWN} AND auto_increment;
     SELECT 'state', table_schema, table_name, CONCAT('grants ', privilege_type, ' to ', grantee) FROM table_privileges;
     SELECT 'state', REPLACE(table_schema, CHAR(92), ''), '', CONCAT('grants ', privilege_type, ' to ', grantee)
@@ -113,6 +121,7 @@ class Server:
     def __init__(self, place: Place, process: Process) -> None:
         """Tries the passwords that it was configured with, Debian's own login, and the owner of its data."""
         self.place = place
+        self.statements: watched.Statements | None = None
         configured, owner = Configuration(place, process), process.status("cwd")
         # MySQL also has a socket for another protocol, which usually has the longer name.
         paths = sorted((path for path in process.addresses() if isinstance(path, str)), key=len)
@@ -205,6 +214,12 @@ class Relation:
             end = quoted((self.server.catalog["end"][self.key] or ["row_end"])[0])
             yield (f"SELECT IF(count(*) > @n, min({end}), '') FROM {name} FOR SYSTEM_TIME ALL")
 
+    def rules(self, statement: Words) -> Json:
+        columns, keys = ([one.split("\t") for one in self.server.catalog[kind][self.key]] for kind in ("rule", "key"))
+        conditions = [row_rules.foreign_key(on, target) if target else row_rules.unique(on) for target, *on in keys]
+        described = [(name, kind, not_null == "1", filled == "1") for name, kind, not_null, filled in columns]
+        return row_rules.rules(described, [*conditions, *row_rules.checks(statement, self.columns)])
+
     def read(self, database: Json, output: Iterator[bytes]) -> Json:
         server, place, name = self.server, self.server.place, self.key[1]
         statement = parse(UNSTEADY.sub("", fields(next(output))[1]), WORD)
@@ -228,6 +243,8 @@ class Relation:
                 ids, times, targets = (server.catalog[fact][self.key] for fact in ("id", "time", "target"))
                 targets_by_column = {column: table for column, _, table in (one.partition("/") for one in targets)}
                 item["keys"] = {"id": next(iter(ids), None), "times": times, "targets": targets_by_column}
+                item["rules"] = self.rules(statement)
+                item["statements"] = None if server.statements is None else server.statements[name.upper()]
             # A dump switches them off while it loads the rows.
             add_details(item, [] if server.catalog["disabled"][self.key] else ["uses its indexes"])
         else:
@@ -315,7 +332,13 @@ def read_server(place: Place, process: Process, item: Json) -> None:
     item["isPeripheral"] = False
     catalog, accounts = server.catalog, server.accounts()
     role = server.role()
-    item["about"] |= {"logs refusals": "no"} if place.is_for_change else {}
+    if place.is_for_change:
+        item["about"]["logs refusals"] = "no"
+        server.statements = watched.of_mariadb(
+            lambda sql: [fields(line)[0] for line in server.lines(sql)], WORD, begins=place.is_first
+        )
+        for setting in watched.SETTINGS_OF_MARIADB:
+            catalog["global"].pop(("setting", setting), None)
     # So few bits show a new password, and cannot help to guess one.
     place.note_role(item, role | {"logins": definition(sorted(accounts.items()))[:4]})
     add_details(item, parts={" ".join(key): definition(facts) for key, facts in catalog["global"].items()})

@@ -13,6 +13,8 @@ import archiving
 import conversions
 import postgres_rights
 import refusals
+import row_rules
+import statements as watched
 from configuration import Configuration
 from large_tables import Table
 from place import Json, Place, Unreadable, label
@@ -137,6 +139,20 @@ SELECT format('SELECT %L', json_build_array(about, source)),
         || ' WHERE (SELECT count(*) FROM ' || source || ') <= ' || :most || ') TO STDOUT' END
 FROM relations ORDER BY relpages, relname \gexec
 COMMIT;"""
+# For each table: its columns, its unique indexes, and the other constraints that its old rows have had to meet.
+RULES = """SELECT json_object_agg(c.oid::regclass::text, json_build_array(
+    ARRAY(SELECT json_build_array(attname, format_type(atttypid, atttypmod), attnotnull, atthasdef OR attidentity <> '')
+        FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped),
+    ARRAY(SELECT json_build_array(
+            ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (indkey[:indnkeyatts - 1])),
+            substring(pg_get_indexdef(indexrelid) FROM ' USING (.*(?: WHERE | NULLS NOT |\\(.*\\().*)'))
+        FROM pg_index WHERE indrelid = c.oid AND indisunique),
+    ARRAY(SELECT json_build_array(
+            ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (conkey)),
+            nullif(confrelid, 0)::regclass::text, pg_get_constraintdef(k.oid))
+        FROM pg_constraint k WHERE conrelid = c.oid AND convalidated AND contype NOT IN ('p', 'u', 'n', 't'))))
+FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+WHERE relkind IN ('r', 'p') AND nspname !~ '^(pg_|information_schema$)'"""
 DUMP = ("pg_dump", "--no-password", "--schema-only", "--create", "--no-blobs", "--lock-wait-timeout=5000")
 # A password that is set again has another salt, so only `has a password` is compared.
 GLOBALS = ("pg_dumpall", "--no-password", "--globals-only", "--no-role-passwords")
@@ -357,6 +373,23 @@ class Server:
         rows = f"COPY (SELECT '', {', '.join(columns)} FROM {source} WHERE ({counting}) <= {most}) TO STDOUT"
         return self.lines(database, f"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; {counting};\n{rows};")
 
+    def add_rules_and_statements(self, database: str, tables: dict[str, Json]) -> None:
+        """Gives the keys of each table what shows the effect of a migration even if it has no rows."""
+        if not tables:
+            return
+        ask = functools.partial(self.text, database)
+        begins = self.place.is_first and any(keys.get("count") == 0 for keys in tables.values())
+        ran, described = watched.of_postgres(ask, begins), json.loads(ask(RULES))
+        for name in tables.keys() & described.keys():
+            columns, indexes, constraints = described[name]
+            conditions = [row_rules.unique(on, sql and settled(words_of(sql))) for on, sql in indexes]
+            conditions += [
+                row_rules.foreign_key(on, target) if target else row_rules.check(settled(words_of(sql)), on)
+                for on, target, sql in constraints
+            ]
+            tables[name]["rules"] = row_rules.rules(columns, conditions)
+            tables[name]["statements"] = None if ran is None else ran[name]
+
     def read_database(self, name: str, database: Json, leases: set[str], dump: Future[str]) -> None:
         place, most = self.place, self.place.room["rows"]
         output = self.lines(name, f"\\set most {most}\n{RELATIONS}")
@@ -378,6 +411,9 @@ class Server:
                 if one.get("isUnlogged"):
                     keys["about"] = {"unlogged": "yes"}
             found.append((one, keys))
+        if place.is_for_change:
+            tables = {one["name"]: keys for one, keys in found if one["kind"] == "table" and "qualified" in one}
+            self.add_rules_and_statements(name, tables)
         # All is read before any item is added, since a table without its parts would seem to have lost them.
         schema, definitions = Schema(place, database, leases), dump.result()
         for one, keys in found:

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 import large_tables
+import row_names
 from large_tables import Table
 from place import Json, Place, label
 
@@ -151,8 +152,11 @@ def checksums(
     )
     is_large = bool(columns) and not has_cells and place.is_for_change and place.is_first
     of_rows, of_cells = array("I"), array("I")
+    first_cells = []
     for row in rows:
         of_rows.append(zlib.crc32(row))
+        if has_cells and place.is_for_change and place.is_first:
+            first_cells.append(row.split(b"\t", 2)[:2])
         if has_cells or is_large:
             of_cells.extend(map(zlib.crc32, row.split(b"\t")))
     if table and is_large:
@@ -160,6 +164,8 @@ def checksums(
     elif table and place.is_for_change and place.is_first:
         table.file.unlink(missing_ok=True)
     keys["rows"] = packed(of_rows)
+    if first_cells:
+        keys["rowNames"] = row_names.of(columns, first_cells)
     return keys | ({"columns": columns, "cells": base64.b64encode(of_cells).decode()} if has_cells else {})
 
 

@@ -1,6 +1,7 @@
 """Finds and reads SQLite databases."""
 
 import contextlib
+import itertools
 import os
 import re
 import shutil
@@ -9,6 +10,7 @@ import tempfile
 from collections import defaultdict
 
 import files
+import row_rules
 from large_tables import Table
 from place import Json, Place, Unreadable, label, lifetime
 from processes import inode
@@ -22,6 +24,8 @@ NO_DATA = re.compile(
 COLUMNS = 'SELECT name, upper(type), "notnull", dflt_value, pk FROM pragma_table_info(?)'
 # SQLite itself fills a primary key of the type INTEGER.
 REQUIRED = f"""{COLUMNS} WHERE "notnull" AND dflt_value IS NULL AND NOT (pk AND upper(type) = 'INTEGER')"""
+UNIQUE = 'SELECT name, partial, sql FROM pragma_index_list(?) LEFT JOIN sqlite_master USING (name) WHERE "unique"'
+FOREIGN_KEYS = 'SELECT lower("table"), group_concat("from", char(9)) FROM pragma_foreign_key_list(?) GROUP BY id'
 # What an app keeps in the file's header. The rest of it, such as the page size, only says how the data is stored.
 HEADER = ("user_version", "application_id")
 # A full-text index is rewritten at any time, but its tables with these endings have one row for each of its own.
@@ -102,6 +106,26 @@ def keys_of(database: sqlite3.Connection, table: str) -> Json:
     }
 
 
+def rules_of(database: sqlite3.Connection, table: str, sql: str) -> Json:
+    """A TableRules."""
+    columns = database.execute(COLUMNS, [table]).fetchall()
+    conditions = list(row_rules.checks(parse(sql), [name for name, *_ in columns]))
+    # A primary key of the type INTEGER has no index.
+    if primary := [name for name, *_, is_primary in columns if is_primary]:
+        conditions.append(row_rules.unique(primary))
+    for index, is_partial, statement in database.execute(UNIQUE, [table]):
+        on = [name for (name,) in database.execute("SELECT name FROM pragma_index_info(?)", [index])]
+        words = parse(statement) if is_partial or None in on else []
+        conditions.append(row_rules.unique(on, list(itertools.dropwhile(lambda word: isinstance(word, str), words))))
+    for target, on in database.execute(FOREIGN_KEYS, [table]):
+        conditions.append(row_rules.foreign_key(on.split("\t"), target))
+    described = [
+        (name, kind, not_null, str(default).upper() not in ("NONE", "NULL"))
+        for name, kind, not_null, default, _ in columns
+    ]
+    return row_rules.rules(described, conditions)
+
+
 def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
     kinds = dict(database.execute("SELECT name, type FROM pragma_table_list WHERE schema = 'main'"))
     statements = {}
@@ -136,6 +160,7 @@ def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
             if place.is_for_change:
                 table["requiredColumns"] = [column for column, *_ in database.execute(REQUIRED, [name])]
                 table["keys"] = keys_of(database, name)
+                table["rules"] = rules_of(database, name, statements[name])
 
 
 def read_file(item: Json, database: sqlite3.Connection) -> None:
