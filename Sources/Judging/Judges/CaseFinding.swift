@@ -12,6 +12,8 @@ protocol CaseFinding: Finding {
     var isAfterBoot: Bool { get }
     /// Whether no later phase or trial can explain it, so that the case may end early.
     var isFinal: Bool { get }
+    /// Whether the base has yet to be asked if it does the same. A case that has failed does not wait for that.
+    var awaitsBase: Bool { get }
 
     /// What was found, without a full stop.
     var words: Explanation { get }
@@ -30,6 +32,7 @@ extension CaseFinding {
     var wait: Objection.Wait? { nil }
     var isAfterBoot: Bool { false }
     var isFinal: Bool { false }
+    var awaitsBase: Bool { false }
     var note: String? { nil }
     var detail: String? { nil }
     var listedAs: Verdict.ChangeReport.Effect.Kind? { nil }
@@ -54,5 +57,12 @@ extension Wording {
     /// Lists the words of each finding.
     init(of findings: [some CaseFinding]) {
         self.init(explanation: findings.dropFirst().map(\.words).reduce(findings[0].words, +))
+    }
+
+    /// Lists the words of the first few findings, and counts the others.
+    init(ofFirst findings: [some CaseFinding]) {
+        let mostListed = 4
+        self.init(of: Array(findings.prefix(mostListed)))
+        if findings.count > mostListed { explanation.facts.append("and \(findings.count - mostListed) more") }
     }
 }

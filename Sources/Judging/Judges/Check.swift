@@ -38,9 +38,19 @@ struct CheckResult {
     let complaints: [Complaint]
 
     init(_ check: any Check, of judged: JudgedCase) {
+        self.init(check, findings: check.findings.map { ($0, judged.fate(of: $0)) }, of: judged)
+    }
+
+    private init(_ check: any Check, findings: [Weighed], of judged: JudgedCase) {
         self.check = check
-        findings = check.findings.map { ($0, judged.fate(of: $0)) }
+        self.findings = findings
         complaints = findings.filter { !$0.fate.letsPass }.inGroups.map { Complaint(about: $0, in: judged) }
+    }
+
+    /// Without the findings that the base may have too, for a case in which it is not asked.
+    func withoutUncompared(in judged: JudgedCase) -> CheckResult {
+        let compared = findings.filter { $0.fate.letsPass || !$0.finding.awaitsBase }
+        return compared.count == findings.count ? self : CheckResult(check, findings: compared, of: judged)
     }
 
     var usedEntries: [String] { check.usedEntries + findings.flatMap(\.fate.entries) }

@@ -74,7 +74,14 @@ private struct ComparedReading {
     /// A difference can fail a case. An item that could not be checked can only make it unproven, which changes nothing
     /// if the case is already unproven.
     func mayWorsenResult(ofUnprovenCase isUnproven: Bool) -> Bool {
-        isUnproven ? !comparison.differences.isEmpty : comparison.hasFindings
+        isUnproven ? !comparison.differences.isEmpty : comparison.hasFindings || hasNewStatements
+    }
+
+    private var hasNewStatements: Bool {
+        guard record.draft.case == Verdict.applyCase, let kept = survey.harmlessEffects?.kept else {
+            return false
+        }
+        return survey.emptyTables(of: kept, readings: index + 1).haveNewStatements
     }
 
     var failsDespiteQuietRuns: Bool {

@@ -20,7 +20,10 @@ package enum Ruling {
 
     package static func verdict(on record: CaseRecord) -> Verdict {
         let judged = JudgedCase(record)
-        let results = judged.results(of: checks)
+        var results = judged.results(of: checks)
+        if results.flatMap(\.complaints).contains(where: { $0.result == .failed }) {
+            results = results.map { $0.withoutUncompared(in: judged) }
+        }
         let complaints = ranked(results.flatMap(\.complaints), in: judged)
         return VerdictWriter(judged: judged, results: results, complaints: complaints).verdict
     }

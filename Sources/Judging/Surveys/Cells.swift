@@ -42,8 +42,10 @@ struct Cells {
         return checksum
     }
 
-    /// Whether a row has this checksum in the only one of ``columns``.
-    func hasOnly(_ checksum: UInt32, in row: Int) -> Bool { self[row] == checksum &* Self.prime }
+    /// The checksum that a row has in the only one of ``columns``.
+    func only(in row: Int) -> UInt32 { values[row * tableWidth + columnOffsets[0]] }
+
+    func hasOnly(_ checksum: UInt32, in row: Int) -> Bool { only(in: row) == checksum }
 
     func checksums(of rows: some Sequence<Int>) -> Checksums {
         Checksums(values: rows.map { self[$0] }.sorted())

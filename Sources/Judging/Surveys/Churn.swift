@@ -36,6 +36,8 @@ package struct Churn: Codable, Sendable, Equatable {
     private(set) var added: Set<String> = []
     /// The ids of the items that have gained rows, keys or commits by themselves.
     private var grown: Set<String>?
+    /// The digests of the statements that have deleted or overwritten by themselves.
+    private(set) var statements: Set<String>?
     /// True if these changes were learned from at least one quiet run.
     private(set) var isMeasured: Bool?
     /// The services that are missing after a boot of the healthy lab.
@@ -50,6 +52,7 @@ package struct Churn: Codable, Sendable, Equatable {
         isMeasured = true
         learnAddedAndGrownItems(from: earlier, to: later)
         learnChangedPackageFiles(in: second)
+        learn(statements: second.digestsOfStatements)
         learnLastingNames(of: first.items) { item in
             later[item.id] == nil && !second.mayLack(item, unlike: first)
         }
@@ -69,6 +72,12 @@ package struct Churn: Codable, Sendable, Equatable {
         let bootedWithAllServices = LabSurvey(joining: [missingServices, booted])
         self.init(from: first, to: bootedWithAllServices)
         boot = losses
+        // A server may forget them at a boot.
+        learn(statements: running.digestsOfStatements)
+    }
+
+    private mutating func learn(statements new: Set<String>) {
+        if !new.isEmpty { statements = new.union(statements ?? []) }
     }
 
     private mutating func learnAddedAndGrownItems(
@@ -121,6 +130,7 @@ package struct Churn: Codable, Sendable, Equatable {
         lastingNames.merge(other.lastingNames) { existing, new in existing.intersection(new) }
         motions.merge(other.motions) { existing, new in existing.intersection(new) }
         added.formUnion(other.added)
+        learn(statements: other.statements ?? [])
         if let otherGrown = other.grown { grown = otherGrown.union(grown ?? []) }
         // Neither value is ever false, so this works like "or".
         isMeasured = isMeasured ?? other.isMeasured
@@ -158,4 +168,8 @@ package struct Churn: Codable, Sendable, Equatable {
         folder.name = String(item.name[..<slash])
         return folder
     }
+}
+
+extension LabSurvey {
+    fileprivate var digestsOfStatements: Set<String> { Set(items.compactMap(\.statements).flatMap(\.keys)) }
 }

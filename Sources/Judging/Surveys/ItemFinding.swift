@@ -51,6 +51,10 @@ extension SurveyComparison {
         var newHome: String?
         /// For a table, the rows that are still there with other values.
         var rewrite: RowComparison.Rewrite?
+        /// For a table, the number of the only row that differs.
+        var soleRow: Int?
+        /// For a table that differs only in the version that it notes, the column of that version.
+        package var columnOfNewVersion: String?
         /// Whether the item is a systemd unit that has exited by itself; waiting will not bring it back.
         var hasEnded = false
         /// The other items that this finding stands for in a list, since their changes have the same cause.
@@ -135,11 +139,6 @@ extension SurveyComparison {
             return aspects == [.rows] && [.table, .keyspace, .dump].contains(item.kind)
         }
 
-        /// Whether this is only a new version number in a one-row table such as `schema_migrations`.
-        var isOfSchemaVersion: Bool {
-            item.isTableOfMigrations && item.count == 1 && isOfRecords && !hasShrunk
-        }
-
         /// Whether this kind of loss never happens by itself, such as a dropped column or database.
         package var neverHappensByItself: Bool {
             switch changes.first {
@@ -174,5 +173,6 @@ extension SurveyComparison {
 }
 
 extension LabSurvey.Item {
+    /// Its rows do not show that a restore has brought data back; the name excuses no difference.
     var isTableOfMigrations: Bool { kind == .table && name.contains(/(?i)version|migration/) }
 }

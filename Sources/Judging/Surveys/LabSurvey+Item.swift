@@ -157,6 +157,13 @@ extension LabSurvey {
         var requiredColumns: [String]?
         /// For a table, its generated id and its foreign keys.
         var keys: TableKeys?
+        var rules: TableRules?
+        /// For a table, the verb of each statement that has deleted or overwritten, by a digest without its values.
+        ///
+        /// It is nil if the table's server does not note them. It may lack those on a table that had rows at first.
+        var statements: [String: String]?
+        /// In the first survey, the key of each row of ``cells``, such as `id=7`; nil if the table has none.
+        var rowNames: [String]?
         /// For a database server, each error for a missing right in its log, with the beginning of the statement.
         package var refusals: [String: String]?
         /// For a partition, the names of its parent tables, with the topmost table last.
@@ -248,7 +255,7 @@ extension LabSurvey.Item: Codable {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
         case trace, server, doubt, isWhole, looksLike, isPeripheral, lines, isJSON, packageFiles, worth
         case columnIDs, requiredColumns, partitionOf, namedFolders, words, packages, settings, certificates
-        case plainValues, isCopy, keys, refusals
+        case plainValues, isCopy, keys, refusals, rules, statements, rowNames
     }
 
     /// Decodes an item, with defaults for the empty values that the readers leave out.
@@ -288,6 +295,9 @@ extension LabSurvey.Item: Codable {
         isCopy = try value(.isCopy)
         self.keys = try value(.keys)
         refusals = try value(.refusals)
+        rules = try value(.rules)
+        statements = try value(.statements)
+        rowNames = try value(.rowNames)
         worth = try value(.worth) ?? .data
         isWhole = try value(.isWhole) ?? false
         let older = try decoder.container(keyedBy: OlderKeys.self)

@@ -14,6 +14,11 @@ extension LabSurvey {
         }
     }
 
+    /// The ids of the tables that have more rows in a later survey.
+    package func grownTables(until later: LabSurvey) -> Set<String> {
+        Set(growth(until: later).filter { $0.value > 0 }.keys)
+    }
+
     /// The ids of its tables and sets of keys.
     package var idsOfUserData: Set<String> { Set(userData.map(\.id)) }
 

@@ -24,6 +24,8 @@ struct RowComparison {
 
     /// The updated rows; nil if there are none, or if the table is too large to compare cell by cell.
     private(set) var rewrite: Rewrite?
+    /// The number of the only row that is gone or different; nil if there are more, or if the table is too large.
+    private(set) var soleRow: Int?
     /// The number of rows that are gone or different.
     private(set) var lost = 0
     /// The columns with updated values.
@@ -90,13 +92,15 @@ struct RowComparison {
         of table: LabSurvey.Item, changes: TableChanges, in comparedColumns: [String], _ churn: Churn.Changes
     ) {
         let temporaryRows = Self.temporaryRows(of: table, churn)
-        let missingCount = Set(changes.gone).subtracting(temporaryRows).count
+        let missingRows = Set(changes.gone).subtracting(temporaryRows)
+        let missingCount = missingRows.count
         let updates = unexplainedUpdates(
             changes, of: table, in: comparedColumns, except: temporaryRows, churn)
 
         // Each of the two comparisons may mistake some normal changes for losses, so take the smaller result.
         let lostByCells = missingCount + updates.rows.count
         lost = min(lost, lostByCells)
+        if lostByCells == 1 { soleRow = missingRows.first ?? updates.rows.first }
         if !updates.rows.isEmpty {
             rewrite = Rewrite(rows: updates.rows.count, columns: updates.columns, missingRows: missingCount)
         }

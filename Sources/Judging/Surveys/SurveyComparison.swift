@@ -87,19 +87,27 @@ package struct SurveyComparison: Sendable {
     /// Compares the data of a lab before and after a change, for `drillctl apply`.
     package init(of kept: KeptData, churn: Churn, allowing patterns: [String]) {
         self.init(from: kept.before, to: kept.after, churn: churn, allowing: patterns)
-        acceptRepeatedRowsAndNewSchemaVersions()
+        acceptRepeatedRowsAndNewVersions(in: kept)
         add(kept.findings)
         differences = differences.mostTellingFirst
         changeOnAMachine = unreadReason ?? kept.changeOnAMachine
         changedSetting = kept.changedSetting
     }
 
-    private mutating func acceptRepeatedRowsAndNewSchemaVersions() {
-        for index in differences.indices {
-            differences[index].changes.removeAll { $0.aspect == .repeats }
+    private mutating func acceptRepeatedRowsAndNewVersions(in kept: KeptData) {
+        let found = differences
+        differences = []
+        for var finding in found {
+            finding.changes.removeAll { $0.aspect == .repeats }
+            guard !finding.changes.isEmpty else { continue }
+            if finding.isOfRecords, !finding.hasShrunk, let row = finding.soleRow,
+                let new = kept.after.items(.table).first(where: { $0.id == finding.item.id })
+            {
+                finding.columnOfNewVersion = kept.newVersion.column(
+                    ofRow: row, in: finding.item, becoming: new)
+            }
+            add(finding, isHarmless: finding.columnOfNewVersion != nil)
         }
-        tolerated += differences.filter(\.isOfSchemaVersion)
-        differences.removeAll { finding in finding.changes.isEmpty || finding.isOfSchemaVersion }
     }
 
     /// Adds a finding for each replica, subscription, WAL archive and certificate that no longer works.
@@ -320,7 +328,9 @@ extension SurveyComparison {
             return recordChanged(withoutAllowedChanges, changes: forbiddenChanges, impact)
         }
 
-        declared.append(ItemFinding(item: old, changes: changes, rewrite: comparison.rows?.rewrite))
+        let rows = comparison.rows
+        declared.append(
+            ItemFinding(item: old, changes: changes, rewrite: rows?.rewrite, soleRow: rows?.soleRow))
         // If only a property such as the file mode differs, and the user allows that, the item still counts as restored.
         let hasContentChanged = changes.contains { Self.contentAspects.contains($0.aspect) }
         if !hasContentChanged { recordUnchanged(withoutAllowedChanges, impact) }
@@ -344,7 +354,12 @@ extension SurveyComparison {
     {
         let item = comparison.old
         let allowedAspects = Self.aspectsToLookUp(for: changes, of: item).filter { allows($0, of: item) }
-        let result = comparison.alsoIgnoring(allowedAspects)
+        var result = comparison.alsoIgnoring(allowedAspects)
+        if case let rows = allowed.coveringRows(of: item), !rows.isEmpty {
+            usedDeclarations.formUnion(rows.values.joined())
+            result = ItemComparison(
+                old: item.without(rows: Set(rows.keys)), new: result.new, ignoring: result.ignoring)
+        }
 
         guard let updatedColumns = result.rows?.rewrite?.columns, allows(.values, of: item) else {
             return result
@@ -378,6 +393,7 @@ extension SurveyComparison {
         }
         var finding = ItemFinding(item: old, changes: changes)
         finding.rewrite = comparison.rows?.rewrite
+        finding.soleRow = comparison.rows?.soleRow
         if changes.count == 1, case .behind(let was, let now) = changes[0],
             let cached = old.about["cached"].flatMap({ Int($0) }), Double(was) - Double(now) < Double(cached)
         {

@@ -84,7 +84,11 @@ def after_restore(project):
             "unproven: .*customers is empty in the lab.*--after RealBackup",
             f"{ROWS // 4:,} of {ROWS:,} rows are gone",
         ),
-        ("unique-index", "passed", 'applied: the task ".+" failed on office'),
+        (
+            "unique-index",
+            "unproven: .*is empty in the lab, but the change adds a unique index",
+            'applied: the task ".+" failed on office',
+        ),
     ],
     ids=["cascade", "unique-index"],
 )

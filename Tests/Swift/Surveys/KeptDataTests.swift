@@ -222,52 +222,11 @@ struct KeptDataTests {
         #expect(findings(from: old, to: both(200, 200), allowing: entries).count == 1)
     }
 
-    @Test func `a statement counts only for a table that is empty`() {
-        var tables = [table("migrations", ["id": { $0 }])]
-        tables += ["shop.Customers", "drill_ledger"].map { table($0, ["id": { $0 }], ids: 0..<0) }
-        for index in tables.indices { tables[index].within = "database books" }
-        let data = DataItems(in: LabSurvey(items: tables), origins: Origins())
-        func found(in name: String) -> EmptyTables {
-            EmptyTables(in: data, after: [], statements: [name: "2.sql"])
-        }
-        #expect(found(in: "customers").overwritten.map(\.table) == [tables[1]])
-        #expect(found(in: "customers").migratedDatabases == ["box: database books"])
-        #expect(
-            found(in: "migrations").overwritten.isEmpty && found(in: "drill_ledger").migratedDatabases.isEmpty
-        )
-    }
-
-    @Test(arguments: [
-        ("DELETE FROM customers WHERE NOT active;", true), ("delete\n  from only public.\"Customers\"", true),
-        ("truncate table `customers`", true), ("update customers c\n set name = upper(name)", true),
-        ("shell: psql -c \"UPDATE customers SET phone = NULL\"", true),
-        ("alter table customers alter column total type integer;", true),
-        ("alter table customers add email text; create index on customers (email);", false),
-        ("insert into customers values (1) on conflict do nothing;", false),
-        ("-- delete from customers;", false),
-        ("We update customers each week.", false), ("run('delete from customers where id = %s', key)", false),
-        ("update customers set name = ? where id = ?", false), ("delete from customers where old;", false),
-    ])
-    func `a new statement that deletes or overwrites is found`(text: String, isFound: Bool) {
-        let found = EmptyTables.overwrittenTables(
-            in: ["2.sql": text], besides: ["delete from customers where old;"])
-        #expect(found == (isFound ? ["customers": "2.sql"] : [:]))
-    }
-
     @Test func `a new column in a table without known cells leaves it unchecked`() {
         var old = table("t", ["id": { $0 }])
         old.cells = nil
         let found = losses(from: [old], to: [table("t", ["id": { $0 }, "a": { $0 }])])
         #expect(found.count == 1 && found[0].hasSuffix("it was only counted"))
-    }
-
-    @Test func `a migration tool may note its new version`() {
-        func lost(in name: String) -> Int {
-            losses(
-                from: [table(name, ["v": { $0 }], ids: 1..<2)], to: [table(name, ["v": { $0 }], ids: 2..<3)]
-            ).count
-        }
-        #expect(lost(in: "alembic_version") == 0 && lost(in: "company") == 1)
     }
 
     @Test func `a Git server may update the row in which it notes a pushed commit`() {

@@ -38,6 +38,10 @@ package struct Visit: Phase {
             if let forms = base.forms {
                 visit.forms = try await send(forms, in: lab, surveyedFirstAs: first, record)
             }
+            if record.survey?.harmlessEffects?.newlyRequiredColumns.isEmpty == false {
+                let visited = try await system.survey(withData: true, after: first)
+                visit.grownTables = record.survey?.readings[0].after.grownTables(until: visited)
+            }
             record.visit = visit
         }
     }

@@ -24,6 +24,8 @@ package struct ProfileChange: Sendable {
     /// What the lab ignores, once ``foresee(on:progress:)`` has found that out.
     @Indirect var ignored: IgnoredRecord?
     private(set) var after: Profile
+    /// The files with the change, also while it is taken back.
+    @Indirect private var changedFiles: ProfileFiles
     /// Why an image could not be built, once ``buildImages(given:progress:)`` has tried that.
     @Indirect private(set) var buildFailure: Objection?
     /// The images whose changed source no build gets, once that method has looked for them.
@@ -59,6 +61,7 @@ package struct ProfileChange: Sendable {
         files = (bases.files + ofNewClones).distinct
         base = bases.commit
         self.after = after
+        changedFiles = after.profileFiles
         slowdown = environment.provider.slowdown
         cache = environment.cache
         provisions =
@@ -115,6 +118,7 @@ package struct ProfileChange: Sendable {
         self.section = section
         before = profile.asBase(of: profile)
         after = profile
+        changedFiles = profile.profileFiles
         files = []
         base = "HEAD"
         mayDiffer = environment.mayDiffer
@@ -281,7 +285,18 @@ package struct ProfileChange: Sendable {
         origins.inRepository = before.digests(sharedWith: first)
         origins.ofTheBase = before.foldersOfTheBase + before.unitsOfTheBase
         origins.drilled = Targets(joining: before.cases.map(\.targets))
+        origins.edits = SourceEdits(files.map(edit), in: first)
         return origins
+    }
+
+    private func edit(of file: String) -> SourceEdits.File {
+        let inBase = URL(filePath: before.profileFiles.hostPath(of: file))
+        let folder = inBase.deletingLastPathComponent().path
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        return SourceEdits.File(
+            name: inBase.lastPathComponent, old: text(of: file, in: before),
+            new: HostFiles.text(changedFiles.hostPath(of: file)) ?? "",
+            neighbours: names.contains(inBase.lastPathComponent) ? [] : names)
     }
 
     package func refusedLogins(in sandbox: Sandbox) async throws -> [String: String] {

@@ -15,15 +15,13 @@ struct OldDataCheck: Check {
     /// The clients' records are seconds old, so they do not show that a backup has all data.
     private var emptyRestores: [NoOldData] {
         guard record.isDrill, record.backedUp != nil else { return [] }
-        return (judged.surveys.first?.comparison.emptyData ?? []).map { NoOldData(subject: $0, file: nil) }
+        return (judged.surveys.first?.comparison.emptyData ?? []).map { NoOldData(subject: $0) }
     }
 
     /// On a real backup, a table is empty only if production's is.
     private var untriedStatements: [NoOldData] {
         guard record.draft.case == Verdict.applyCase else { return [] }
-        return (judged.summary?.overwrittenEmptyTables ?? []).map {
-            NoOldData(subject: $0.table.label, file: $0.file)
-        }
+        return (judged.summary?.untriedTables ?? []).map { NoOldData(subject: $0.table.label, untried: $0) }
     }
 
     private var gapsOfRealBackup: [GapOfBackup] {
@@ -33,16 +31,16 @@ struct OldDataCheck: Check {
 
 private struct NoOldData: CaseFinding {
     let subject: String
-    /// The changed file that deletes or overwrites there; nil for a restore.
-    let file: String?
+    /// Nil for a restore.
+    var untried: EmptyTables.Untried?
 
     let aspect = Verdict.Cause.noOldData
     let isCertain = false
 
-    func entries(among declared: Declarations) -> [String] { file == nil ? [] : declared.matching(subject) }
+    func entries(among declared: Declarations) -> [String] { untried?.entries(among: declared) ?? [] }
 
     var words: Explanation { "\(subject) \(detail ?? "")" }
-    var detail: String? { file.map { "is empty in the lab, but \($0) deletes or overwrites in it" } }
+    var detail: String? { untried.map { "is empty in the lab, but \($0.words)" } }
     var listedAs: Verdict.ChangeReport.Effect.Kind? { .notSeen }
 
     static func wording(of findings: [Self], in judged: JudgedCase) -> Wording {
@@ -54,7 +52,7 @@ private struct NoOldData: CaseFinding {
                     ["no old data was restored, since this was empty before the case: \(empty)"],
                     next: "\(next)."))
         }
-        var wording = Wording(of: findings)
+        var wording = Wording(ofFirst: findings)
         let drill = judged.summary?.realBackupDrills(in: judged.record)?.first
         wording.explanation.next =
             drill.map { "Try it on production's data, with `drillctl apply --after \($0)`." }

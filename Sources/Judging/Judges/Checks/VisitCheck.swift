@@ -57,11 +57,7 @@ extension VisitFinding {
     func entries(among declared: Declarations) -> [String] { declared.matching(subject) }
 
     static func wording(of findings: [Self], in judged: JudgedCase) -> Wording {
-        let mostListed = 4
-        var wording = Wording(of: Array(findings.prefix(mostListed)))
-        if findings.count > mostListed {
-            wording.explanation.facts.append("and \(findings.count - mostListed) more")
-        }
+        var wording = Wording(ofFirst: findings)
         let remedy = judged.isChange ? "Correct the change." : "Add what is missing to the section."
         wording.suggestion =
             findings[0].isCertain
@@ -86,6 +82,7 @@ private struct LostSession: VisitFinding {
 
     var isInBase: Bool { outlivesRestart == false }
     var isCertain: Bool { outlivesRestart != nil }
+    var awaitsBase: Bool { !isCertain }
     var detail: String? {
         "no longer works after the change"
             + (isCertain
@@ -99,6 +96,7 @@ private struct WrongNumbers: VisitFinding {
     /// Whether the base has shown the old lines again, so that they are no clock and no counter.
     let isCertain: Bool
 
+    var awaitsBase: Bool { !isCertain }
     var subject: String { "numbers of \(first.page.label)" }
     var detail: String? {
         let more = count > 1 ? ", and so do \((count - 1).counting("more line"))" : ""

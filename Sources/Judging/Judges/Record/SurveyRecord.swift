@@ -99,6 +99,14 @@ package struct SurveyRecord: Codable, Sendable {
         return HarmlessEffects(from: before, to: after, origins: origins, churn: churn(for: after, at: 0))
     }
 
+    /// The empty tables of a change, with what the first `count` surveys after it have seen of them.
+    ///
+    /// Any quiet run may explain a statement, since a program runs some at each start.
+    func emptyTables(of kept: KeptData, readings count: Int = .max) -> EmptyTables {
+        let runs = plainRuns + readings.flatMap(\.quietRuns)
+        return EmptyTables(of: kept, in: readings.prefix(count).map(\.after), churn: runs.churn)
+    }
+
     /// The apps whose own objects are all that an applied change has touched; nil if it has done more, or lost anything.
     package func changedApps(by rules: RecoveryRules, usersOfImages: [String] = []) -> ChangedApps? {
         guard let after = readings.first?.after else { return nil }

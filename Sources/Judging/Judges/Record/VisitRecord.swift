@@ -19,6 +19,8 @@ package struct VisitRecord: Codable, Sendable {
     package var forms: AnswersRecord?
     /// Nil if the probes store nothing in the base.
     package var probes: ProbeWrites?
+    /// The ids of the tables that have gained rows since the change; nil unless it has made a column required.
+    package var grownTables: Set<String>?
     /// The answers to the sessions that were begun before the change.
     package var oldSessions: Answers?
     /// The answers to such sessions after a plain restart in the base; nil unless that was tried.

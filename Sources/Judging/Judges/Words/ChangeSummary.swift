@@ -123,18 +123,31 @@ struct ChangeSummary {
     }
 
     var requiredColumns: [RequiredColumn] {
-        harmless.newlyRequiredColumns.map {
-            RequiredColumn(subject: $0, isHarmless: record.change?.images != nil || harmless.mayAlterCode)
+        let columns = harmless.newlyRequiredColumns
+        guard !columns.isEmpty, let last = record.survey?.readings.last?.after,
+            let changed = record.survey?.readings.first?.after
+        else { return [] }
+        let grown = changed.grownTables(until: last).union(record.visit?.grownTables ?? [])
+        let hasNewCode = record.change?.images != nil || harmless.mayAlterCode
+        // The other cases of a change send no form, or repeat the plain one.
+        let isPlainCase = record.draft.case == Verdict.applyCase
+        return columns.map { label, table, id in
+            let isExempt = hasNewCode && !(isPlainCase && table.hasKnownRules)
+            return RequiredColumn(
+                subject: label, isHarmless: grown.contains(id) || isExempt, hasNewCode: hasNewCode,
+                isTableEmpty: table.count == 0)
         }
     }
 
     /// What the change has done to the data besides the losses that the comparison of the surveys finds.
     var sideEffects: [PlainFinding] {
         guard let after = record.survey?.readings.first?.after else { return [] }
-        let tolerated = Effect.all(.lost, of: comparisons[0].tolerated).map {
-            PlainFinding(
-                .effect(.changed), .survey, $0.what,
-                "\($0.detail) (a migration's own version, or in an emptyDir)")
+        let tolerated = comparisons[0].tolerated
+        let versions = Effect.all(.changed, of: tolerated.filter { $0.columnOfNewVersion != nil }).map {
+            PlainFinding(.effect(.changed), .survey, $0.what, $0.detail)
+        }
+        let ephemeral = Effect.all(.lost, of: tolerated.filter { $0.columnOfNewVersion == nil }).map {
+            PlainFinding(.effect(.changed), .survey, $0.what, "\($0.detail) (in an emptyDir)")
         }
         let newTimes = harmless.columnsWithNewTimes.map {
             PlainFinding(
@@ -151,15 +164,22 @@ struct ChangeSummary {
                 .backup,
                 "kubernetes: replicas of claim \(claim)", "are \(now) instead of \(was)")
         }
-        return forgotten + replicas + tolerated + newTimes
+        return forgotten + replicas + versions + ephemeral + newTimes
     }
 
-    var overwrittenEmptyTables: [EmptyTables.Overwritten] { emptyTables.overwritten }
+    /// What the change does to empty tables, also with the hooks that production runs at its next sync.
+    var untriedTables: [EmptyTables.Untried] {
+        var hooks = record.change?.hooksLeftOut?.survey
+        hooks?.plainRuns += record.survey?.readings.flatMap(\.quietRuns) ?? []
+        let ofHooks = hooks?.harmlessEffects.flatMap { hooks?.emptyTables(of: $0.kept).untried(files: [:]) }
+        return (emptyTables?.untried(files: overwritingFiles) ?? []) + (ofHooks ?? [])
+    }
 
-    private var emptyTables: EmptyTables {
+    private var emptyTables: EmptyTables? { record.survey?.emptyTables(of: harmless.kept) }
+
+    private var overwritingFiles: [String: String] {
         let unapplied = Set(record.change?.notApplied.map(\.path) ?? [])
-        let statements = (record.change?.overwrittenTables ?? [:]).filter { !unapplied.contains($0.value) }
-        return EmptyTables(in: harmless.kept.data, after: findings + others, statements: statements)
+        return (record.change?.overwrittenTables ?? [:]).filter { !unapplied.contains($0.value) }
     }
 
     /// One sentence for each entry that can cover several tables, with all tables that it has excused.
@@ -227,7 +247,9 @@ struct ChangeSummary {
         let altered = harmless.kept.data.parts(touchedBy: findings + others, in: before).map(\.label)
         let withAlteredBackup =
             backups?.labelsOfDataWithChangedBackup(given: others, usersOfImages: usersOfImages) ?? []
-        return Set(altered).union(withAlteredBackup).union(emptyTables.migratedDatabases)
+        let migrated =
+            emptyTables?.migratedDatabases(after: findings + self.others, files: overwritingFiles) ?? []
+        return Set(altered).union(withAlteredBackup).union(migrated)
     }
 }
 

@@ -34,6 +34,7 @@ extension Effect {
         // An SQLite database is named after its file, which may be private. So shorten `table notes (anna.db)` to `table
         // notes`.
         if item.server == nil { safe.what = what.replacing(/(?s) \(.*/, with: "") }
+        safe.detail = detail.replacing(/\s\(row .*/, with: "")
         // The detail may contain a private path, as in `moved to /home/anna`.
         if kind == .notSeen || item.kind.isInFolder || detail.contains(/\/|moved to/) {
             safe.detail = kind.verb

@@ -38,7 +38,8 @@ package struct Effect: Sendable {
     ///
     /// Many equal effects on the files of one folder become one effect. Effects about overwritten values come last.
     package static func all(_ kind: Kind, of findings: [SurveyComparison.ItemFinding]) -> [Effect] {
-        let all = joiningFiles(findings.flatMap { effects(kind, of: $0) })
+        let all = joiningFiles(
+            findings.flatMap { finding in effects(kind, of: finding).map { $0.namingRow(of: finding) } })
         return all.filter { !$0.isRewrite } + all.filter(\.isRewrite)
     }
 
@@ -92,6 +93,17 @@ package struct Effect: Sendable {
         // Without a slash, the file is at the top of its parent, such as a volume.
         guard let lastSlash = item.name.lastIndex(of: "/") else { return item.parentID ?? what }
         return "\(item.place): folder \(item.name[..<lastSlash])"
+    }
+
+    private func namingRow(of finding: SurveyComparison.ItemFinding) -> Effect {
+        var named = self
+        if let column = finding.columnOfNewVersion { named.detail = "has a new version in \(column)" }
+        guard finding.isOfRecords, let row = finding.soleRow, let key = item.rowNames?[row] else {
+            return named
+        }
+        named.entries = [item.label(ofRow: key)]
+        if item.count != 1 { named.detail += " (row \(key))" }
+        return named
     }
 
     /// A table with deleted rows and also overwritten rows gets two effects; any other finding gets one.

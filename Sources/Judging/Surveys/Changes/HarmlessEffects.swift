@@ -80,12 +80,13 @@ package struct HarmlessEffects {
         return joined.sorted { rank($0) < rank($1) }
     }
 
-    /// The labels of the columns that the change has made mandatory in existing tables.
+    /// The columns that the change has made mandatory in existing tables, each with the present id of its table.
     ///
     /// An `INSERT` without such a column worked before the change, and fails now.
-    package var newlyRequiredColumns: [String] {
+    package var newlyRequiredColumns: [(label: String, table: LabSurvey.Item, tableID: String)] {
         kept.tables.flatMap { table in
-            table.newlyRequired.map { column in table.old.label(of: .column(column)) }
+            let id = kept.moves[table.old.id]?.id ?? table.old.id
+            return table.newlyRequired.map { (table.old.label(of: .column($0)), table.old, id) }
         }
     }
 

@@ -26,6 +26,7 @@ package struct KeptData: Sendable {
     ///
     /// Restarted units are left out.
     let endedUnits: Set<String>
+    let newVersion: NewVersion
     private let commitsOfPushedRepositories: Set<UInt32>
 
     package init(from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
@@ -35,6 +36,7 @@ package struct KeptData: Sendable {
         changeOnAMachine = impact.changeOnAMachine
         changedSetting = impact.changedSetting(
             among: Self.idsOfSettings(in: [first, last], origins: origins))
+        newVersion = NewVersion(edits: origins.edits, from: earlier, to: last)
         endedUnits = last.unitsThatEnded(since: first)
         commitsOfPushedRepositories = last.commitsOfPushedRepositories(since: earlier)
 

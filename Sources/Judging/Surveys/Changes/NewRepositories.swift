@@ -53,7 +53,7 @@ extension LabSurvey.Item {
 
 extension String {
     /// The checksum that a survey has for a cell with this text.
-    fileprivate var crc32: UInt32 {
+    var crc32: UInt32 {
         var sum = UInt32.max
         for byte in utf8 {
             sum ^= UInt32(byte)

@@ -16,6 +16,8 @@ package struct Origins: Codable, Sendable {
     package var drilled = Targets()
     /// The ids of the files that a service creates again at its start if they are missing (see ``RemakeTrial``).
     package var remadeFiles: Set<String>?
+    /// The values that the change has replaced in its files, among which a new version is.
+    package var edits: SourceEdits?
 
     package init() {}
 
