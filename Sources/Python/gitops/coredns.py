@@ -8,7 +8,10 @@ from pathlib import Path
 from .kube import Kube, dig, new
 
 CUSTOM = new("v1", "ConfigMap", "kube-system/coredns-custom")
-COMMAND = ["/usr/local/bin/coredns", "-conf", "/etc/gitops/Corefile"]
+COREFILE = Path("/etc/gitops/Corefile")
+TRIED = Path("/run/Corefile")
+#: The other plugins of k3s's block, which CoreDNS allows only once. Only a trial has them, since they take ports.
+OF_K3S = "ready 127.0.0.1:0\nprometheus 127.0.0.1:0\nloop\nloadbalance\n"
 #: /etc/coredns/custom leads here.
 FOLDER = Path("/etc/gitops/coredns-custom")
 #: Has the `files` that were tried last, and the `error` for which CoreDNS has refused them.
@@ -53,7 +56,9 @@ def write(files: dict[str, str]) -> None:
 def refusal() -> str | None:
     """Why CoreDNS does not start. It has no command that only checks, but two of it can share a port."""
     last = "it has ended without a message"
-    with subprocess.Popen(COMMAND, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as trial:
+    TRIED.write_text(COREFILE.read_text().replace("errors\n", f"errors\n{OF_K3S}"))
+    command = ["/usr/local/bin/coredns", "-conf", str(TRIED)]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as trial:
         for line in trial.stdout or ():
             if line.startswith("CoreDNS-"):
                 trial.kill()

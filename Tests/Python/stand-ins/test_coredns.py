@@ -74,6 +74,8 @@ def test_the_files_take_effect(given, files, name, address):
     ("files", "words"),
     [
         ({"nas.override": "hosts {\n 10.77.0.3 nas.home.test\n fallthrough\n}"}, "only be used once"),
+        ({"metrics.override": "prometheus :9154"}, "only be used once"),
+        ({"loop.override": "loop"}, "only be used once"),
         ({"home.server": "acme.test:53 {\n foward . 192.0.2.1\n}"}, "Unknown directive 'foward'"),
         ({"home.server": "acme.test:53 {\n forward . 192.0.2.1 pihole\n}"}, "pihole"),
     ],
