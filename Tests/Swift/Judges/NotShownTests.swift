@@ -7,6 +7,16 @@ import Testing
 @testable import Surveys
 
 struct NotShownTests {
+    @Test func `a pass names the lines whose commands have failed`() async throws {
+        var record = try await ReplayTests.record("right-database")
+        #expect(!Ruling.verdict(on: record).reason.contains("not shown"))
+        record.section.failedLines = [12, 31, 12]
+        let found = Ruling.verdict(on: record)
+        #expect(found.result == .passed)
+        #expect(
+            found.reason.hasSuffix("not shown that the commands which failed are right (line 12, line 31)"))
+    }
+
     @Test(arguments: [("charts-ok-tag", true), ("charts-ok-env", false)])
     func `a new tag of an own image passes, and the reason says that no registry was asked`(
         name: String, isNew: Bool

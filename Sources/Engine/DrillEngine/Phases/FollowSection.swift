@@ -89,6 +89,7 @@ extension SectionPlayer {
         record.draft.steps += outcome.steps.map(Verdict.Step.init)
         record.addSandboxRemarks(of: outcome)
         for failed in outcome.steps.flatMap(\.failedCommands) {
+            record.section.failedLines = (record.section.failedLines ?? []) + [failed.line]
             record.note(
                 quoting:
                     "\(outcome.file):\(failed.line): `\(failed.command)` failed with exit status \(failed.status)"

@@ -22,6 +22,8 @@ package struct CaseRecord: Codable, Sendable {
         /// It is also true if a person recovers the lab by hand, although the section is not run then.
         package var isFollowed = false
         package var hasSucceededStep = false
+        /// The lines whose commands have failed without ending their step; nil if there is none.
+        package var failedLines: [Int]?
         /// The time that a person would have taken for the manual steps.
         package var humanSeconds = 0.0
         /// The step numbers, from 1, after which the operator broke off and began the section again.

@@ -7,7 +7,14 @@ import Surveys
 enum NotShown {
     /// Each begins with `that`.
     static func claims(in record: CaseRecord) -> [String] {
-        record.isDrill ? standIns(in: record.draft) : tags(in: record) + reviewerTokens(in: record)
+        guard record.isDrill else { return tags(in: record) + reviewerTokens(in: record) }
+        return failedCommands(in: record.section) + standIns(in: record.draft)
+    }
+
+    /// A right command fails too if it looks at what is broken.
+    private static func failedCommands(in section: CaseRecord.Section) -> [String] {
+        let lines = (section.failedLines ?? []).distinct.map { "line \($0)" }
+        return lines.isEmpty ? [] : ["that the commands which failed are right (\(lines.inWords))"]
     }
 
     private static func standIns(in verdict: Verdict) -> [String] {
