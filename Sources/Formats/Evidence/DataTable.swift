@@ -86,6 +86,7 @@ package struct DataTable: Sendable {
             "next: A gap fails a game day. Close it, or accept it under `production` in the manifest: "
                 + "`acceptedGaps: {\"\($0.data)\": YOUR REASON}`"
         }
-        return (gaps + remarks + [next].compactMap(\.self)).map(\.withoutControls)
+        // The marks of a quote stay, since the report must drop it.
+        return (gaps + remarks + [next].compactMap(\.self)).map { $0.replacing("\n", with: " ") }
     }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import DrillLab
 import DrillManifest
@@ -53,7 +54,9 @@ struct Idempotence {
                 secrets = try secrets.adding(store.secrets())
                 let results = PlaybookResults(file, without: secrets)
                 for check in Self.checks(name, exit: exit, results: results, log: secrets.redact(log)) {
-                    await run.record(check.name, holds: check.holds, seen: check.seen)
+                    // A failed check has Ansible's error, or a diff.
+                    let seen = check.holds ? check.seen : check.seen.asQuote
+                    await run.record(check.name, holds: check.holds, seen: seen)
                 }
             }
         }

@@ -1,3 +1,4 @@
+import Basics
 import DNSRules
 package import DrillLab
 import Evidence
@@ -21,7 +22,8 @@ extension PlanGate {
                 let plan = try await root.plan(in: testbed)
                 reviews.append(try await record(plan, of: root, by: rules, in: run))
             } catch let failure as TofuRoot.NoPlan {
-                await run.record("\(root.path): tofu makes a plan", holds: false, seen: failure.reason)
+                await run.record(
+                    "\(root.path): tofu makes a plan", holds: false, seen: failure.reason.asQuote)
             }
         }
         guard reviews.count == roots.count, !rules.protected.isEmpty else { return }

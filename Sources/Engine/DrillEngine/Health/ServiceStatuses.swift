@@ -16,7 +16,9 @@ extension CaseContext {
         let mayQuote = !dead.isEmpty && !record.withholdsOutput
         let broken = mayQuote ? await brokenServices(since: moment, ignoring: []) : []
         return services.compactMap { service in
-            guard var status = service.status, dead.contains(service.name) else { return service.status }
+            guard var status = service.status else { return nil }
+            status.error = status.error?.asQuote
+            guard dead.contains(service.name) else { return status }
             status.state = .died
             status.error = broken.first { $0.name == service.name }.flatMap {
                 LastError.of($0.output)?.asQuote

@@ -1,3 +1,4 @@
+import Basics
 package import DrillLab
 package import DrillManifest
 package import Evidence
@@ -39,6 +40,10 @@ package struct DrillEnvironment: Sendable {
         self.say = say
         cache = try Cache.standard()
         runs = try RunFolders.open()
+        for tree in [profile.manifest.files.tree].compactMap(\.self) + profile.profileFiles.clones.map(\.tree)
+        {
+            try KnownSecrets.add(tree.filteredValues)
+        }
     }
 
     /// Reports a line of progress on standard error, or in the file that DRILL_PROGRESS names.
@@ -86,7 +91,7 @@ package struct DrillEnvironment: Sendable {
             if savesDeployment { checkpoint = try await builder.deployed(on: checkpoint) }
             return DrillFixture(environment: self, builder: builder, checkpoint: checkpoint)
         } catch {
-            log.add("error: \(error)")
+            log.add("error: \(String(describing: error))")
             throw error
         }
     }

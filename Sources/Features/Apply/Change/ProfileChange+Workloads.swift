@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import DrillLab
 import DrillManifest
@@ -117,7 +118,7 @@ extension Testbed.Output {
     /// Without the ids and the layers that kubectl puts before the error of a command that cannot start.
     fileprivate var error: String? {
         guard exit != 0 else { return nil }
-        return lastLine?.replacing(#/^.*unable to start container process: /#, with: "")
+        return lastLine?.replacing(#/^.*unable to start container process: /#, with: "").asQuote
             ?? "it exits with \(exit)"
     }
 }

@@ -87,7 +87,7 @@ package struct ProfileChange: Sendable {
         } catch let failure as BuildFailure {
             buildFailure =
                 failure.sourceMayBeRight
-                ? .unproven(.check, failure.explanation) : .failed(.check, failure.explanation)
+                ? .unproven(.check, failure.quotingOutput) : .failed(.check, failure.quotingOutput)
             return
         }
         archived = try await ArchivedImages(of: after, for: files)

@@ -126,7 +126,7 @@ package struct BackupJobs {
             let job = found[number - 1]
             guard !found[number...].contains(where: { $0.yaml == job.yaml }) else { return nil }
             return
-                "\(job.title) \(error.exit == JobNeverRuns.status ? "never runs" : "fails in the lab"): \(error)"
+                "\(job.title) \(error.exit == JobNeverRuns.status ? "never runs" : "fails in the lab"): \(error.describedWithQuotes)"
         }
     }
 

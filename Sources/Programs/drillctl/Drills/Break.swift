@@ -54,7 +54,7 @@ struct Break: AsyncParsableCommand {
             try await Broken(environment: environment, one: one, isBlind: blind).untilRecovered()
         }
         let run = scored.evidence.folder.deletingLastPathComponent().deletingLastPathComponent()
-        answer(try VerdictList(run: run).table())
+        answer(try VerdictList(run: run).withLocalOutput.table())
         answer("evidence: \(scored.evidence.folder.path)")
         if scored.verdict.result != .passed { throw ExitStatus.no }
     }
