@@ -1,5 +1,7 @@
 """Changes of the lab `books`, which is `office` with more pages and a second job. Most of them keep all data."""
 
+import json
+
 from office_changes import migration, tasks
 
 RENAMED_PHONE = migration("alter table customers rename phone to telephone;")
@@ -25,6 +27,36 @@ KEEPSAKES = tasks(
     "shell: tar -xf /opt/theme.tgz -C /srv/books",
 )
 
+# Each run of the playbook notes the app's version, and cleans an empty table up. So does each boot.
+TIDY = "runuser -u books -- psql -c 'delete from locks where id > 0'"
+TIDY_UNIT = f"""[Unit]
+After=postgresql.service
+Before=books.service
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/sh -c "until {TIDY}; do sleep 1; done"
+[Install]
+WantedBy=multi-user.target
+"""
+WITH_DRAFTS = migration(
+    "create table drafts (id serial primary key, written date); create table locks (id int);"
+    "create table config (key text primary key, value text);"
+    "insert into config values ('currency', 'EUR'), ('version', '0'), ('theme', 'dark');"
+) + tasks(
+    "shell: runuser -u books -- psql -c \"update config set value = '1.4.2' where key = 'version'\"",
+    f"shell: {TIDY}",
+    f"copy: {{dest: /etc/systemd/system/tidy.service, content: {json.dumps(TIDY_UNIT)}}}",
+    "systemd: {name: tidy, enabled: true, state: started, daemon_reload: true}",
+)
+# No file has the statement that deletes, as with an ORM.
+EMPTIES_DRAFTS = """create unique index on drafts (written);
+do $$ begin execute format('%s from %I', 'delete', 'drafts'); end $$;
+"""
+ADDS_TO_DRAFTS = """alter table drafts add title text, add customer int references customers;
+create index on drafts (written); create table tags (name text primary key);
+"""
+
 CHANGES = {
     "with-keepsakes": KEEPSAKES,
     "archive-keeps-nothing": [("site.yml", "cp %p /var/backups/wal/%f", "test -f %p")],
@@ -46,9 +78,9 @@ CHANGES = {
     "old-files": nightly("find /srv/books -type f -mtime +30 -delete"),
     "ok-counts-files": nightly("find /srv/books -type f -mtime +30 | wc -l | logger"),
     "table-left-out": [("files/backup-books", "-U dumper books", "-U dumper --exclude-table-data=invoices books")],
-    "with-drafts": migration("create table drafts (id serial primary key, written date);"),
-    "empties-drafts": [("migrations/003.sql", None, "delete from drafts where written < '2020-01-01';\n")],
-    "ok-drafts-column": [("migrations/003.sql", None, "alter table drafts add title text;\n")],
+    "with-drafts": WITH_DRAFTS,
+    "empties-drafts": [("migrations/003.sql", None, EMPTIES_DRAFTS)],
+    "ok-drafts-column": [("migrations/003.sql", None, ADDS_TO_DRAFTS), ("site.yml", "1.4.2", "1.4.3")],
     "no-new-invoice": migration(
         "alter table invoices add currency text; update invoices set currency = 'EUR';"
         "alter table invoices alter currency set not null;"

@@ -21,5 +21,7 @@ keepsakes-new-passphrase:
 keepsakes-ok-unpacked: {lab: books, base: with-keepsakes, change: ok-unpacked-and-compressed, result: passed}
 apply-empty-table:
   {lab: books, base: with-drafts, change: empties-drafts, result: unproven,
-   says: ["office: table drafts is empty in the lab, but migrations/003.sql deletes or overwrites in it"]}
-apply-ok-empty-table: {lab: books, base: with-drafts, change: ok-drafts-column, result: passed}
+   says: ["office: table drafts is empty in the lab, but the change adds a unique index, runs DELETE on it"]}
+apply-ok-empty-table:
+  {lab: books, base: with-drafts, change: ok-drafts-column, result: passed,
+   lists: ["table config (books) has a new version in value (row key=version)"]}
