@@ -19,7 +19,8 @@ extension LabFacts {
             try? $0.anyMapping()["ansible"]?.anyMapping()["inventory"]?.string()
         }
         groups = Set(inventories).sorted().compactMap { WorkingTree.resolve($0, in: folder) }
-            .flatMap { Self.groups(in: try? YAMLNode(contentsOf: "\(folder)/\($0)")) }.filter { $0 != "all" }
+            .flatMap { Self.groups(in: try? YAMLNode(contentsOf: "\(folder)/\($0)", isForeign: true)) }.filter
+        { $0 != "all" }
     }
 
     private static func groups(in node: YAMLNode?) -> [String] {

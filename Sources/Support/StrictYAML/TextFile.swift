@@ -2,9 +2,6 @@ package import Foundation
 
 /// A file that a person has edited, with checks for invisible mistakes such as its encoding or no-break spaces.
 package struct TextFile {
-    /// Spaces that look ordinary or are invisible, and that parsers treat as letters.
-    static let oddSpaces: Set<Unicode.Scalar> = ["\u{A0}", "\u{2007}", "\u{202F}", "\u{200B}"]
-
     /// The file's name in errors.
     package let name: String
     private let bytes: Data
@@ -39,7 +36,10 @@ package struct TextFile {
         guard utf16 == nil else {
             throw YAMLError(file: name, line: 1, message: "this file is UTF-16; save it as UTF-8")
         }
-        if let text = String(validating: bytes, as: UTF8.self) { return text }
+        if let text = String(validating: bytes, as: UTF8.self) {
+            if let conflict = YAMLError(conflictIn: text, file: name) { throw conflict }
+            return text
+        }
         let index = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             .firstIndex { String(validating: $0, as: UTF8.self) == nil }
         throw YAMLError(
@@ -53,7 +53,7 @@ package struct TextFile {
         guard utf16 != nil || !bytes.prefix(1024).contains(0) else { return "" }
         let text = decoded
         guard text.utf8.contains(where: { $0 >= 0x80 || $0 == UInt8(ascii: "\r") }) else { return text }
-        return String(text.withPlainSpaces.unicodeScalars.filter { $0 != "\u{FEFF}" && $0 != "\r" })
+        return String(text.asSeen.unicodeScalars.filter { $0 != "\r" })
     }
 
     /// The first of the ``YAMLLimits`` that it passes, in whatever encoding it is.
@@ -79,10 +79,9 @@ package struct TextFile {
                 message: "this file begins with a byte order mark; save it as UTF-8 without one")
         }
         do throws(YAMLError) {
-            let index = try text().textLines.firstIndex { line in
-                line.prefix { !"#;\"'".contains($0) }.hasOddSpace
-            }
-            return index.map { .oddSpace(file: name, line: $0 + 1) }
+            return try text().textLines.enumerated().lazy.compactMap { [name] index, line in
+                YAMLError(invisibleIn: line.prefix { !"#;\"'".contains($0) }, file: name, line: index + 1)
+            }.first
         } catch {
             return error
         }
@@ -102,23 +101,24 @@ package struct TextFile {
 }
 
 extension YAMLError {
-    static func oddSpace(file: String, line: Int) -> YAMLError {
-        YAMLError(
-            file: file, line: line,
-            message: "this line has a no-break space, which is read as a letter; type an ordinary space")
+    /// The error for the first marker that a merge has left in a text; nil if it has none.
+    ///
+    /// A line of `=` alone is no marker, since it also underlines a heading.
+    package init?(conflictIn text: String, file: String) {
+        guard strstr(text, "<<<<<<<") != nil || strstr(text, ">>>>>>> ") != nil,
+            let index = text.textLines.firstIndex(where: { $0.starts(with: #/<{7,}(\s|$)|>{7}\s/#) })
+        else { return nil }
+        self.init(
+            file: file, line: index + 1,
+            message:
+                "this line is a marker of a merge conflict; resolve it, or indent the marker if it is an example"
+        )
     }
 }
 
 extension StringProtocol {
-    /// Whether it has a space that a parser takes for a letter.
-    package var hasOddSpace: Bool {
-        utf8.contains { $0 >= 0x80 } && unicodeScalars.contains(where: TextFile.oddSpaces.contains)
-    }
-
-    var withPlainSpaces: String {
-        let seen = unicodeScalars.filter { $0 != "\u{200B}" }
-        return String(String.UnicodeScalarView(seen.map { TextFile.oddSpaces.contains($0) ? " " : $0 }))
-    }
+    /// Whether it has a character that a parser takes for a letter, and a person for a space or for nothing.
+    package var hasOddSpace: Bool { !invisibleCharacters.isEmpty }
 
     /// The lines between LFs, empty ones included.
     var textLines: [String] {

@@ -15,6 +15,11 @@ package enum YAMLLimits {
 
     /// The first limit that a text passes, with the line; nil if there is none before its end or its first syntax error.
     package static func excess(in text: String, file: String) -> YAMLError? {
+        excess(in: text, file: file) { _ in nil }
+    }
+
+    /// The same, or what `objection` says about one of libyaml's events if that comes first.
+    static func excess(in text: String, file: String, or objection: (yaml_event_t) -> String?) -> YAMLError? {
         guard text.utf8.count <= bytes else { return tooLarge(file) }
         var parser = yaml_parser_t()
         yaml_parser_initialize(&parser)
@@ -27,7 +32,7 @@ package enum YAMLLimits {
             var event = yaml_event_t()
             while yaml_parser_parse(&parser, &event) == 1, event.type != YAML_STREAM_END_EVENT {
                 defer { yaml_event_delete(&event) }
-                if let message = tally.add(event) {
+                if let message = tally.add(event) ?? objection(event) {
                     return YAMLError(file: file, line: event.start_mark.line + 1, message: message)
                 }
             }

@@ -23,14 +23,16 @@ package struct YAMLNode: Sendable {
     private static let longestPath = 300
 
     /// Reads a file; `name` is what errors call it, by default its path.
-    package init(contentsOf path: String, name: String? = nil) throws(YAMLError) {
+    package init(contentsOf path: String, name: String? = nil, isForeign: Bool = false) throws(YAMLError) {
         let file = try TextFile(path, name: name)
-        try self.init(parsing: file.text(), file: file.name)
+        try self.init(parsing: file.text(), file: file.name, isForeign: isForeign)
     }
 
     /// Parses one document; an empty one is null.
-    package init(parsing text: String, file: String) throws(YAMLError) {
-        let root = try YAMLSyntax(text, file: file).document()
+    ///
+    /// - Parameter isForeign: Whether it is written for another program, which may know tags such as `!vault`.
+    package init(parsing text: String, file: String, isForeign: Bool = false) throws(YAMLError) {
+        let root = try YAMLSyntax(text, file: file).document(isForeign: isForeign)
         try self.init(root ?? Node(""), file: file, path: "", near: 1)
     }
 
@@ -82,7 +84,9 @@ package struct YAMLNode: Sendable {
     package func error(_ message: String) -> YAMLError {
         var message = path.isEmpty ? message : "\(path): \(message)"
         // Without this hint, the message would show a value that looks right.
-        if case .scalar(let text, _) = content, text.hasOddSpace { message += " (it has a no-break space)" }
+        if case .scalar(let text, _) = content, let scalar = text.invisibleCharacters.first {
+            message += " (it has a \(scalar.spelledOut))"
+        }
         return YAMLError(file: file, line: line, message: message)
     }
 }

@@ -69,4 +69,23 @@ import Testing
     func aClosedFenceIsNoProblem(text: String) throws {
         #expect(try problems(text) == [])
     }
+
+    @Test(arguments: [
+        "```sh ssh pi1 sudo sync\ntrue\n```", "~~~bash title=\"a b\" $ kubectl get pods\ntrue\n~~~",
+        "```sh occ files:scan --all\ntrue\n```", "```sh reboot\n```",
+    ])
+    func aCommandOnTheFenceIsRefused(block: String) throws {
+        let problems = try Wild(block).section().problems
+        #expect(problems.contains { $0.line == 3 && $0.message.contains("is on the line of the fence") })
+    }
+
+    @Test(arguments: [
+        ("title=\"ssh pi1 -v\"", false), ("{1,3} showLineNumbers", false), ("Restore the data", false),
+        ("on the server", true), ("reboot", true),
+    ])
+    func otherWordsOnTheFenceAreAtMostANote(words: String, isNoted: Bool) throws {
+        let wild = try Wild("```sh \(words)\ntrue\n```")
+        #expect(try wild.isDrillable())
+        #expect(try wild.messages(.notRun).isEmpty != isNoted)
+    }
 }

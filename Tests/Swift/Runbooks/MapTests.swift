@@ -122,4 +122,30 @@ import Testing
     func aBudgetIsANumberAboveZeroWithItsUnit(text: String, seconds: Double?) {
         #expect(RecoveryBudget(text)?.seconds == seconds)
     }
+
+    @Test(arguments: [
+        "\n", "<!-- later -->\n", "\n## More\n", "\n    ",
+        "\n| a | b | c | d | e | f | g |\n|-|-|-|-|-|-|-|\n",
+    ])
+    func aRowOutsideItsTableIsNamed(gap: String) {
+        let above = Self.header + Self.row + "|\n" + gap
+        let line = above.count { $0 == "\n" } + 1
+        #expect(
+            errors(above + Self.row.replacing("lab", with: "apps") + "|\n")
+                == [
+                    "M.md:\(line): this row is outside the tables of the map; put it directly below their other rows"
+                ])
+    }
+
+    @Test func aWaiverOutsideItsTableIsNamed() {
+        #expect(errors(Self.header + "\n| lab | Down | no time | 2027-01-31 |\n").count == 1)
+    }
+
+    @Test(arguments: [
+        "<!-- \(row)| -->", "<!--\n\(row)|\n-->", "```\n\(row)|\n```", "Use `a | b | c | d`.",
+        "People:\n| a | b | c | d |\n|-|-|-|-|\n| 1 | 2 | 3 | 2027-01-31 |",
+    ])
+    func whatIsMeantForPeopleIsNoRow(text: String) throws {
+        #expect(try RecoveryMap(text: Self.header + "\n" + text + "\n", name: "M.md").rows.isEmpty)
+    }
 }

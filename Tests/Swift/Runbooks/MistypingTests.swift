@@ -46,4 +46,24 @@ import Testing
     @Test func aLineOfAQuotedScriptIsFound() throws {
         #expect(try Wild(sh: "ssh pi1 '\n  true\n  ls –l\n'").named(.syntax) == ["ls –l"])
     }
+
+    @Test(
+        arguments: [
+            ("ssh pi1 systemctl reset\u{AD}failed", "soft hyphen (U+00AD)"),
+            ("ssh pi1 sudo\u{200B} sync", "U+200B"),
+            ("ssh pi1 'rm /srv/\u{202E}a' # b", "U+202E"), ("ls a\u{FE0F}", "U+FE0F"),
+            ("ls \u{3164}", "U+3164"),
+            ("echo a\u{2060}b >key", "U+2060"), ("ls \u{1B}", "control character (U+001B)"),
+        ], ["", Wild.wide])
+    func anInvisibleCharacterIsNamed(command: (String, String), settings: String) throws {
+        let wild = try Wild(sh: "true\n" + command.0, settings)
+        #expect(try wild.messages(.syntax).map { $0.contains(command.1) } == [true])
+        #expect(try !wild.isDrillable())
+    }
+
+    @Test(
+        arguments: ["logger '⚠️ 👩‍💻'", "true # soft\u{AD}hyphen #1", "echo 'Fini\u{202F}!'"], ["", Wild.wide])
+    func anInvisibleCharacterMayDoNoHarm(command: String, settings: String) throws {
+        #expect(try Wild(sh: command, settings).isDrillable())
+    }
 }

@@ -55,6 +55,21 @@ struct StrictYAMLTests {
         ),
         ("# a\u{A0}b\nlogin:\n\u{A0}\u{A0}user: anna\n", "a.yml:3: this line has a no-break space"),
         ("user:\u{A0}anna\n", "a.yml:1: this line has a no-break space"),
+        ("user:\u{2009}anna\nb: 1\n", "a.yml:1: this line has a thin space (U+2009)"),
+        ("a: 1\nrun: reset\u{AD}failed\n", "a.yml:2: this text has a soft hyphen (U+00AD)"),
+        ("a: 1\nru\u{2060}n: 'x'\n", "a.yml:2: this text has a word joiner"),
+        (
+            "a: 1\nrun: ! systemctl is-active cron\n",
+            "a.yml:2: YAML takes the `!` before this value for a tag"
+        ),
+        ("run: !systemctl is-active cron\n", "a.yml:1: YAML takes the `!`"),
+        ("run: ! [ -f x ]\n", "a.yml:1: YAML takes the `!`"),
+        ("a: [!!str 1]\n", "a.yml:1: YAML takes the `!`"),
+        ("a: !x {b: 1}\n", "a.yml:1: YAML takes the `!`"), ("a: !x\n", "a.yml:1: YAML takes the `!`"),
+        (
+            "a: 1\n<<<<<<< HEAD\nb: 1\n=======\nb: 2\n>>>>>>> other\n",
+            "a.yml:2: this line is a marker of a merge"
+        ),
         ("a: 1\nlogin:\n\tuser: anna\n", "a.yml:3: a tab indents this line"),
         ("```yaml\na: 1\n```\n", "a.yml:1: this line is a fence of Markdown"),
         ("a: 1\nb: \u{1B}\n", "a.yml:2: this is not valid YAML"),
@@ -63,9 +78,30 @@ struct StrictYAMLTests {
         #expect(message { try YAMLNode(parsing: text, file: "a.yml") }?.hasPrefix(start) == true)
     }
 
+    @Test func whatOnlyLooksLikeThoseIsKept() throws {
+        #expect(try value("'! true'").string() == "! true")
+        #expect(try value("test ! -e x  # a soft\u{AD}hyphen").string() == "test ! -e x")
+        #expect(try value("|\n  ! true\n  <<<<<<< x").string() == "! true\n<<<<<<< x\n")
+        #expect(try value("echo ⚠️ 👩‍💻 1️⃣").string() == "echo ⚠️ 👩‍💻 1️⃣")
+        #expect(try YAMLNode(parsing: "a: !vault x\n", file: "a.yml", isForeign: true).isMapping)
+        #expect(TextFile(bytes: Data("a: !vault x\n".utf8), name: "a.yml").yamlMistake == nil)
+    }
+
+    @Test func aConflictIsFoundInAnyText() throws {
+        func text(_ text: String) throws -> String {
+            try TextFile(bytes: Data(text.utf8), name: "R.md").text()
+        }
+        #expect(
+            message { try text("a\r\n<<<<<<< HEAD\r\nb\r\n") }?.hasPrefix("R.md:2: this line is a marker")
+                == true)
+        #expect(message { try text("a\nb\n>>>>>>> feature\n") }?.hasPrefix("R.md:3: ") == true)
+        #expect(try text("Title\n=======\n\n    <<<<<<< HEAD\n").hasPrefix("Title"))
+    }
+
     @Test func aNoBreakSpaceInAValueIsKept() throws {
         #expect(try value("un\u{A0}mot").string() == "un\u{A0}mot")
-        #expect(message { try value("3\u{A0}").int() }?.hasSuffix("(it has a no-break space)") == true)
+        #expect(
+            message { try value("3\u{A0}").int() }?.hasSuffix("(it has a no-break space (U+00A0))") == true)
     }
 
     @Test(

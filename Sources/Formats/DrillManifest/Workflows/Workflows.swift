@@ -52,7 +52,7 @@ package struct Workflows {
     }
 
     private func document(_ path: String) -> YAMLMapping? {
-        read(path).flatMap { try? YAMLNode(parsing: $0, file: path).anyMapping() }
+        read(path).flatMap { try? YAMLNode(parsing: $0, file: path, isForeign: true).anyMapping() }
     }
 
     /// The first step that applies something, also in a workflow or an action of this repository that is called.

@@ -35,12 +35,15 @@ struct RecoveryMapReader {
         var rows: [RecoveryMap.Row] = []
         var waivers: [RecoveryMap.Waiver] = []
         var tables = 0
+        var read: [Int] = []
         for index in document.nodes.indices where document.nodes[index].kind == .table {
             if let table = MapTable<Column>(index, of: document, with: .drill) {
                 tables += 1
+                read += table.rows.map(table.line)
                 for complaint in table.complaints { report(complaint.line, complaint.message) }
                 if table.isWhole { rows += table.rows.compactMap { row($0, table) } }
             } else if let table = MapTable<WaiverColumn>(index, of: document, with: .until) {
+                read += table.rows.map(table.line)
                 for complaint in table.complaints { report(complaint.line, complaint.message) }
                 if table.isWhole { waivers += table.rows.compactMap { waiver($0, table) } }
             }
@@ -55,6 +58,7 @@ struct RecoveryMapReader {
             report(line, "the map has more than the limit of \(Self.mostRows) rows and waivers; remove some")
         }
         reportDuplicates(rows, waivers)
+        reportStrayRows(besides: Set(read))
         guard problems.isEmpty else {
             throw RunbookError(problems.sorted { ($0.line ?? 0) < ($1.line ?? 0) })
         }
@@ -63,6 +67,34 @@ struct RecoveryMapReader {
 
     private mutating func report(_ line: Int, _ message: String) {
         problems.append(RunbookProblem(file: name, line: line, message: message))
+    }
+
+    /// A blank line or a comment ends a table, and Markdown reads the rows below it as text.
+    private mutating func reportStrayRows(besides read: Set<Int>) {
+        var skipped = read
+        var ofOtherTables: Set<Int> = []
+        for (index, node) in document.nodes.enumerated() {
+            if node.kind == .table {
+                ofOtherTables.formUnion(document.children(of: index).map { document.nodes[$0].line })
+            }
+            guard node.fence != nil || node.isComment else { continue }
+            skipped.formUnion(
+                node.line...node.line + SourceText.split(node.literal).count - (node.isComment ? 1 : 0))
+        }
+        func isRule(_ line: Int) -> Bool {
+            source.line(line).contains("-") && source.line(line).allSatisfy("|-: \t".contains)
+        }
+        for line in source.lines.indices.map({ $0 + 1 }) where !skipped.contains(line) {
+            let cells = TableLine(String(source.line(line))).cells
+            guard cells.count >= WaiverColumn.allCases.count, !isRule(line) else { continue }
+            let isDrill =
+                cells.count >= Self.requiredCells && cells.contains { RecoveryBudget($0) != nil }
+                && cells.contains { ChangeClass(rawValue: String($0.prefix { $0 != "," })) != nil }
+            let isInNoTable =
+                !ofOtherTables.contains(line) && !isRule(line + 1) && source.line(line).trimmed.hasPrefix("|")
+            guard isDrill || isInNoTable else { continue }
+            report(line, "this row is outside the tables of the map; put it directly below their other rows")
+        }
     }
 
     private mutating func row(_ index: Int, _ table: MapTable<Column>) -> RecoveryMap.Row? {

@@ -1,4 +1,5 @@
 import Basics
+import StrictYAML
 
 /// Decides for each block and paragraph of a runbook whether it is a step, and reports those that are not.
 struct StepPlan: Sendable {
@@ -171,6 +172,11 @@ struct StepPlan: Sendable {
         let script = ShellScript(lines.joined(separator: "\n"))
         takesQueries =
             isReadWidely && script.commands.flatMap(Call.all).contains { $0.takesQueries && $0.opensShell }
+        questionCharacters(of: block, typed: lines, script: script)
+        if let words = FenceCheck.words(after: block.info ?? ""), !rules.wording.cues(in: words).has(.warning)
+        {
+            report(.note, .notRun, block.line, "not run: \(words.quoted) is on the line of the fence")
+        }
         question(block, script: script, lines: lines, rule: rule)
     }
 
@@ -227,7 +233,7 @@ struct StepPlan: Sendable {
         }
     }
 
-    /// Reports prompts and no-break spaces, which the standard reading would pass to bash although nobody types them.
+    /// Reports prompts, which the standard reading would pass to bash although nobody types them.
     private mutating func questionLiteralReading(of block: CodeBlock, _ reading: BlockReading) {
         let wide = RunbookFinding.Suggestion.setting("reading", "wide")
         if let first = reading.prompts.keys.min() {
@@ -236,11 +242,30 @@ struct StepPlan: Sendable {
                 "\(block.lines[first].quoted) begins with a prompt, which would run as a command, and so would "
                     + "pasted output; set `reading: wide`", suggest: wide)
         }
-        if let offset = block.lines.firstIndex(where: { $0.has("\u{A0}") }) {
+    }
+
+    /// Reports the invisible characters in the typed lines, as the file has them: a person pastes those too.
+    private mutating func questionCharacters(of block: CodeBlock, typed lines: [String], script: ShellScript)
+    {
+        for (offset, typed) in lines.enumerated() where !typed.trimmed.isEmpty {
+            let line = block.firstLine + offset
+            var written = outline.source.line(line)
+            guard written.hasOddSpace else { continue }
+            let comment = script.comments.first { script.line(at: $0.lowerBound) == offset }
+            if let marks = comment.map({ script.text($0).count { $0 == "#" } }) {
+                let starts = written.indices.filter { written[$0] == "#" }.suffix(marks)
+                written = written[..<(starts.first ?? written.endIndex)]
+            }
+            let isMessage =
+                typed.trimmed.begins(withAnyOf: ["echo ", "printf "])
+                && !typed.contains(where: "|>;&".contains)
+            let found = written.invisibleCharacters
+            // The wide reading has made each space an ordinary one.
+            let harmful = found.first { !isMessage && (!$0.properties.isWhitespace || typed.hasOddSpace) }
+            guard let scalar = harmful ?? found.first else { continue }
             report(
-                .undrillable, .syntax, block.firstLine + offset,
-                "bash treats the no-break space in this line as a letter; type a space, or set `reading: wide`",
-                suggest: wide)
+                harmful == nil ? .note : .undrillable, .syntax, line,
+                "this command \(YAMLError.complaint(about: scalar))")
         }
     }
 

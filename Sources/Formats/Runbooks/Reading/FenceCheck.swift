@@ -12,7 +12,7 @@ struct FenceCheck {
         openings = Set(document.nodes.filter { $0.fence != nil }.map(\.line))
     }
 
-    /// Why the block is not closed where its author meant it to be; nil if it is.
+    /// Why the block does not begin or end where its author meant it to; nil if it does.
     func problem(of block: MarkdownNode, fence: MarkdownNode.Fence, lines: [Substring]) -> String? {
         let mark = String(repeating: Character(Unicode.Scalar(fence.character)), count: 3)
         // If an author forgets to close a block, the opening fence of the next one becomes part of its text.
@@ -25,7 +25,23 @@ struct FenceCheck {
             return "the block opened by \(mark)\(fence.info) is never closed; "
                 + "close it with \(mark), indented as the opening is"
         }
-        return nil
+        guard let words = Self.words(after: fence.info) else { return nil }
+        // A title such as `docker` or `on the server` has the same form, and gets only a note from `StepPlan`.
+        let isCommand =
+            words.has(" ") && Vocabulary.isCommand(words) || words.has(anyOf: [" -", " /", "|"])
+            || lines.allSatisfy { $0.allSatisfy(\.isWhitespace) }
+        return isCommand
+            ? "\(words.quoted) is on the line of the fence, so it is not run; move it to the next line" : nil
+    }
+
+    /// What follows a fence's language and its attributes such as `title="x"`; nil unless that may be a command.
+    static func words(after info: String) -> String? {
+        guard
+            let start = info.prefixMatch(
+                of: /(?:\{[^}]*\}|[^\s{])+(?:\s+(?:\{[^}]*\}|\[[^\]]*\]|\$|[\w-]+=(?:"[^"]*"|'[^']*'|\S*)))*/)
+        else { return nil }
+        let words = info[start.range.upperBound...].trimmed
+        return Vocabulary.isCommand(words) || Vocabulary.mayBeCommand(words) ? words : nil
     }
 
     /// The line of the first fence inside an HTML block, which runs on to the next blank line; nil if there is none.

@@ -1,3 +1,5 @@
+import StrictYAML
+
 /// Rewrites what site generators add to Markdown as plain Markdown, line for line.
 ///
 /// MkDocs indents the content of admonitions and tabs, which CommonMark reads as one block of code; `<details>` and
@@ -36,15 +38,9 @@ struct Layout {
     }
 
     init(_ written: [String]) {
-        for line in written { lines.append(plain(Self.withPlainSpaces(line))) }
+        // Word processors and web pages leave invisible characters. `StepPlan` names those in commands.
+        for line in written { lines.append(plain(line.asSeen)) }
         close(from: 0, at: lines.count)
-    }
-
-    /// Replaces no-break spaces and drops zero-width ones, which word processors and web pages leave in text.
-    private static func withPlainSpaces(_ line: String) -> String {
-        guard line.has(anyOf: ["\u{A0}", "\u{202F}", "\u{200B}", "\u{FEFF}"]) else { return line }
-        let scalars = line.unicodeScalars.filter { $0 != "\u{200B}" && $0 != "\u{FEFF}" }
-        return String(String.UnicodeScalarView(scalars.map { $0 == "\u{A0}" || $0 == "\u{202F}" ? " " : $0 }))
     }
 
     private mutating func plain(_ written: String) -> String {

@@ -31,7 +31,8 @@ package struct AnsibleFiles {
     package func mistake(inValues path: String) -> String? {
         guard let file = read(path), !file.apparentText.hasPrefix("$ANSIBLE_VAULT;") else { return nil }
         if let mistake = file.yamlMistake { return mistake.description }
-        guard let values = try? YAMLNode(parsing: file.text(), file: path), !values.isMapping else {
+        guard let values = try? YAMLNode(parsing: file.text(), file: path, isForeign: true), !values.isMapping
+        else {
             return nil
         }
         let fix = "write a line `NAME: VALUE` for each, or take the file out of `vars`"

@@ -30,7 +30,7 @@ package struct OwnCollection: Sendable {
     }
 
     private init(_ file: String, in tree: WorkingTree) throws {
-        let keys = try YAMLNode(contentsOf: "\(tree.folder)/\(file)").anyMapping()
+        let keys = try YAMLNode(contentsOf: "\(tree.folder)/\(file)", isForeign: true).anyMapping()
         name = try ["namespace", "name"].map {
             try keys.require($0).string(matching: /[A-Za-z0-9_]+/, "a name")
         }.joined(separator: ".")

@@ -41,7 +41,9 @@ package struct SecretStore: Sendable {
 
     private static func secrets(in text: String, named name: String) -> [(String, String)] {
         let text = text.trimmingCharacters(in: .whitespacesAndNewlines)
-        if let document = try? YAMLNode(parsing: text, file: name), document.isMapping || document.isList {
+        if let document = try? YAMLNode(parsing: text, file: name, isForeign: true),
+            document.isMapping || document.isList
+        {
             return values(in: document, named: name, under: nil)
         }
         if text.contains("PRIVATE KEY-----") { return [(name, text)] }
