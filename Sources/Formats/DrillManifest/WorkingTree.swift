@@ -1,4 +1,5 @@
 import Foundation
+import StrictYAML
 
 /// The files of a folder that git tracks or would add, as they are now; never those that it ignores.
 package struct WorkingTree: Sendable {
@@ -12,6 +13,7 @@ package struct WorkingTree: Sendable {
     package let filtered: Set<String>
     /// Those of them that count as encrypted: by default Ansible's variables, for which a sandbox has stand-ins.
     package internal(set) var withheld: Set<String>
+    private var isOnlyRead = false
 
     /// Asks git for the files of a folder.
     ///
@@ -55,6 +57,13 @@ package struct WorkingTree: Sendable {
         return tree
     }
 
+    /// The same tree for a copy that is only read, in which a file past the limit of the readers costs nothing.
+    package var forReading: WorkingTree {
+        var tree = self
+        tree.isOnlyRead = true
+        return tree
+    }
+
     /// Whether one of ``paths`` is a symbolic link.
     package func isLink(_ path: String) -> Bool { Self.type(of: "\(folder)/\(path)") == .typeSymbolicLink }
 
@@ -94,11 +103,20 @@ package struct WorkingTree: Sendable {
             }
             if let text = texts[path] ?? (isEncrypted(path) ? emptyText(for: path) : nil) {
                 try Data(text.utf8).write(to: URL(filePath: copy))
+            } else if isOnlyRead, Self.isLargeData("\(folder)/\(path)") {
+                // A hole of this size takes no room, and a reader that needs the file still names its limit.
+                try Data().write(to: URL(filePath: copy))
+                truncate(copy, off_t(YAMLLimits.bytes + 1))
             } else {
                 try files.copyItem(atPath: "\(folder)/\(path)", toPath: copy)
                 if !addresses.isEmpty, !isLink(path) { try Self.replace(addresses, in: URL(filePath: copy)) }
             }
         }
+    }
+
+    private static func isLargeData(_ file: String) -> Bool {
+        var status = stat()
+        return lstat(file, &status) == 0 && status.st_size > YAMLLimits.bytes && status.st_mode & S_IXUSR == 0
     }
 
     /// A filtered file may also be a chart's template, where `{}` would be an object without a kind.

@@ -20,7 +20,7 @@ from collections import ChainMap
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 
 import ansible.constants
 import ansible.inventory.manager
@@ -44,6 +44,8 @@ KEYWORDS = """
 """.split()
 # The modules whose `src` is a file of the repository, and the folder in which Ansible looks for it.
 SOURCES = {"template": "templates", "copy": "files", "unarchive": "files"}
+# The modules that give a host further tasks or variables.
+SHAPES_THE_PLAY = re.compile(r"(^|\.)(include|import_|set_fact)")
 LOCAL = ("localhost", "127.0.0.1")
 TOP = Path.cwd()
 # The variables that Ansible or Jinja set during a run.
@@ -85,11 +87,12 @@ class Located(dict[str, Any]):
     file: Path
     line: int
 
-    @property
+    @functools.cached_property
     def place(self) -> dict[str, Any]:
         return {"file": shown(self.file), "line": self.line}
 
 
+@functools.cache
 def shown(path: Path) -> str:
     real = path.resolve()
     return str(real.relative_to(TOP) if real.is_relative_to(TOP) else real)
@@ -130,7 +133,12 @@ def is_true(value: Any) -> bool:
 
 
 def first_file(paths: Iterable[Path]) -> Path | None:
-    return next((path for path in paths if path.is_file()), None)
+    return next((path for path in paths if is_file(path)), None)
+
+
+# Each host asks for the same files, and none of them changes meanwhile.
+is_file = functools.cache(Path.is_file)
+is_dir = functools.cache(Path.is_dir)
 
 
 JINJA = jinja2.Environment(undefined=jinja2.StrictUndefined)
@@ -162,9 +170,9 @@ def render(value: Any, variables: Mapping[str, Any], depth: int = 0, filled: Ite
         raise Unknown
     try:
         template, names = compiled(str(value))
-        if any(name.startswith("ansible_") or name == "hostvars" for name in names - variables.keys()):
+        if any(name.startswith("ansible_") or name == "hostvars" for name in names if name not in variables):
             raise Unknown
-        used = {name: render(variables[name], variables, depth + 1, filled) for name in names & variables.keys()}
+        used = {name: render(variables[name], variables, depth + 1, filled) for name in names if name in variables}
         result = template(**used)
         result = list(result) if isinstance(result, Iterator) else result
         if any(isinstance(part, jinja2.Undefined) for part in flattened(result)) or len(str(result)) > LONGEST_RESULT:
@@ -229,6 +237,7 @@ class Needs:
                     self.add(self.variables[name])
 
 
+@functools.cache
 def text_of(path: Path) -> str:
     return path.read_text(errors="replace") if path.is_file() and path.stat().st_size <= LARGEST_SOURCE else ""
 
@@ -298,6 +307,42 @@ def is_installed(module: str, beside: Path) -> bool:
         return False
 
 
+@functools.cache
+def candidates(name: str, folder: str, roles: tuple[Path, ...], task: Path, playbook: Path) -> list[Path]:
+    places = [*reversed(roles), task.parent, playbook.parent]
+    return [path for place in places for path in (place / folder / name, place / name)]
+
+
+@functools.cache
+def places_of_role(name: str, playbook: Path, around: tuple[Path, ...], collections: tuple[str, ...]) -> list[Path]:
+    beside = playbook.parent
+    paths = [beside / "roles", *map(Path, ansible.constants.DEFAULT_ROLES_PATH), beside]
+    paths += [role.parent for role in around]
+    paths += [folder / "roles" for folder in playbook.resolve().parents if (folder / "galaxy.yml").exists()]
+    paths = [path / name for path in paths]
+    for full in [name, *(f"{collection}.{name}" for collection in collections)]:
+        collection, _, short = full.rpartition(".")
+        if "." in collection and (found := collection_folder(collection, beside)):
+            paths.append(found / "roles" / short)
+    return paths
+
+
+@functools.cache
+def files_of_role(role: Path, kind: str, name: str) -> list[Path]:
+    found = first_file(Path(f"{role / kind / name}{ending}") for ending in (".yml", ".yaml", ""))
+    return [found] if found else sorted((role / kind / name).glob("*.y*ml"))
+
+
+class Variables(ChainMap[str, Any]):
+    """Variables that note which names are asked for, whether they have a value or not."""
+
+    asked: ClassVar[set[Any]] = set()
+
+    def __contains__(self, name: object) -> bool:
+        self.asked.add(name)
+        return super().__contains__(name)
+
+
 @dataclass(frozen=True)
 class Scope:
     """What a task inherits, for one host, from the play, roles, includes and blocks around it."""
@@ -317,12 +362,12 @@ class Scope:
     roles: tuple[Path, ...] = ()
     files: tuple[Path, ...] = ()
 
-    @property
+    @functools.cached_property
     def variables(self) -> Mapping[str, Any]:
-        return ChainMap(self.extra, self.facts, self.near, self.of_play, self.defaults)
+        return Variables(self.extra, self.facts, self.near, self.of_play, self.defaults)
 
     def having(self, variables: Any) -> "Scope":
-        return replace(self, near=self.near | mapped(variables))
+        return replace(self, near=self.near | mapped(variables)) if variables else self
 
     def entering(self, entry: Mapping[str, Any]) -> "Scope":
         scope, runs = self.having(entry.get("vars")), self.runs
@@ -338,8 +383,7 @@ class Scope:
 
     def candidates(self, name: str, folder: str, task: Located) -> list[Path]:
         """Where Ansible looks for a file that a task names."""
-        places = [*reversed(self.roles), task.file.parent, self.playbook.parent]
-        return [path for place in places for path in (place / folder / name, place / name)]
+        return candidates(name, folder, self.roles, task.file, self.playbook)
 
 
 @dataclass
@@ -364,6 +408,8 @@ class Reader:
     servers: dict[tuple[str, str, str], dict[str, Any]] = field(default_factory=dict)
     port_readers: list[str] = field(default_factory=list)
     has_made_groups: bool = False
+    # For each task and the way in which it was reached, the variables that it has read for the last host.
+    inputs: dict[tuple[Any, ...], dict[str, Any]] = field(default_factory=dict)
 
     @functools.cached_property
     def runs_on_the_server(self) -> bool:
@@ -427,10 +473,10 @@ class Reader:
         runs = bool(hosts) if is_certain else None
         hosts = hosts or self.inventory.get_hosts("all")[: 1 if is_certain else None]
         self.variables._loader.set_basedir(str(path.parent))
-        reaches_machines = False
+        reaches_machines, facts = False, facts_of(self.options.debian)
         for host in hosts:
             of_host = dict(self.variables.get_vars(host=host, include_hostvars=False))
-            is_local, facts = self.is_local(host), facts_of(self.options.debian)
+            is_local = self.is_local(host)
             scope = Scope(path, play, {}, of_host | facts | mapped(play.get("vars")), {}, {}, extra, is_local, runs)
             for entry in (*around, play):
                 scope = scope.entering(entry)
@@ -470,25 +516,17 @@ class Reader:
             self.role({"name": role}, entry, scope)
 
     def role(self, arguments: Mapping[str, Any], entry: Located, scope: Scope) -> None:
-        name, beside = str(attempt(arguments.get("name"), scope.variables)), scope.playbook.parent
-        paths = [beside / "roles", *map(Path, ansible.constants.DEFAULT_ROLES_PATH), beside]
-        paths += [role.parent for role in scope.roles]
-        paths += [folder / "roles" for folder in scope.playbook.resolve().parents if (folder / "galaxy.yml").exists()]
-        paths = [path / name for path in paths]
-        for full in [name, *(f"{collection}.{name}" for collection in listed(scope.play.get("collections")))]:
-            collection, _, short = full.rpartition(".")
-            if "." in collection and (found := collection_folder(collection, beside)):
-                paths.append(found / "roles" / short)
-        folder = next((path for path in paths if path.is_dir()), None)
+        name = str(attempt(arguments.get("name"), scope.variables))
+        collections = tuple(map(str, listed(scope.play.get("collections"))))
+        paths = places_of_role(name, scope.playbook, scope.roles, collections)
+        folder = next(filter(is_dir, paths), None)
         if not folder:
             if scope.runs is not False:
                 self.note(entry.place, "role", name, paths, bool(scope.runs))
             return
 
         def part(kind: str) -> list[Path]:
-            base = folder / kind / str(arguments.get(f"{kind}_from", "main"))
-            found = first_file(Path(f"{base}{ending}") for ending in (".yml", ".yaml", ""))
-            return [found] if found else sorted(base.glob("*.y*ml"))
+            return files_of_role(folder, kind, str(arguments.get(f"{kind}_from", "main")))
 
         if scope.roles.count(folder) > 1:
             return
@@ -512,14 +550,24 @@ class Reader:
                 self.block(task.get("rescue"), replace(inner, runs=inner.runs and None))
                 self.block(task.get("always"), inner)
                 continue
-            name = mapped(task.get("loop_control")).get("loop_var", "item")
-            items = self.items(task, scope.having(task.get("vars")))
-            for item in items or []:
-                self.task(task, scope.having({name: item}).entering(task))
-            if not items:
-                self.task(task, replace(scope, runs=scope.runs if items is None else False).entering(task))
+            # Most tasks do the same on each host, and reading them again would take hosts times tasks.
+            way = (id(task), id(scope.play), scope.runs, scope.tags, scope.is_local, scope.roles)
+            known = self.inputs.get(way)
+            if known is None or any(scope.variables.get(name, Unknown) is not known[name] for name in known):
+                Variables.asked.clear()
+                self.loop(task, scope)
+                if not SHAPES_THE_PLAY.search(action(task)[0]):
+                    self.inputs[way] = {name: scope.variables.get(name, Unknown) for name in list(Variables.asked)}
             if "register" in task:
                 scope.facts[str(task["register"])] = Unknown()
+
+    def loop(self, task: Located, scope: Scope) -> None:
+        name = mapped(task.get("loop_control")).get("loop_var", "item")
+        items = self.items(task, scope.having(task.get("vars")))
+        for item in items or []:
+            self.task(task, scope.having({name: item}).entering(task))
+        if not items:
+            self.task(task, replace(scope, runs=scope.runs if items is None else False).entering(task))
 
     def items(self, task: Located, scope: Scope) -> list[Any] | None:
         """What a task loops over; None if it does not."""
@@ -572,7 +620,7 @@ class Reader:
         elif short in SOURCES and "src" in arguments and not is_true(arguments.get("remote_src")):
             source = str(arguments["src"])
             paths = scope.candidates(source, SOURCES[short], task)
-            if folder := next((path for path in paths if path.is_dir()), None):
+            if folder := next(filter(is_dir, paths), None):
                 for compose in folder.rglob("*compose*.y*ml") if folder.is_relative_to(TOP) else []:
                     self.note_images(text_of(compose), scope)
             elif found := self.find(paths, "source", source, task, scope):
@@ -582,8 +630,12 @@ class Reader:
                     self.note_needs(text_of(found), task, scope)
         self.has_made_groups |= short in ("group_by", "add_host")
 
+    @functools.cached_property
+    def chosen_tags(self) -> list[set[str]]:
+        return [set(",".join(tags).split(",")) for tags in (self.options.tags, self.options.skip_tags)]
+
     def is_wanted(self, scope: Scope) -> bool:
-        wanted, skipped = (set(",".join(tags).split(",")) for tags in (self.options.tags, self.options.skip_tags))
+        wanted, skipped = self.chosen_tags
         is_tagged = scope.tags & (wanted | {"always"}) if self.options.tags else "never" not in scope.tags
         return scope.runs is not False and bool(is_tagged) and not scope.tags & skipped
 
@@ -617,9 +669,11 @@ class Reader:
     def record(self, task: Located, module: str, arguments: Mapping[str, Any], scope: Scope) -> None:
         """Merges what a task does for one host and item with what it does for the others."""
         place = task.place
-        blank = {"module": module, "collection": collection_of(module), "names": {}, "runs": False, "arguments": {}}
-        blank["isInstalled"] = "collections" in scope.play or is_installed(module, scope.playbook.parent)
-        record = self.tasks.setdefault((place["file"], place["line"]), place | blank)
+        if not (record := self.tasks.get((place["file"], place["line"]))):
+            record = place | {"module": module, "collection": collection_of(module), "names": {}, "arguments": {}}
+            record["runs"] = False
+            record["isInstalled"] = "collections" in scope.play or is_installed(module, scope.playbook.parent)
+            self.tasks[place["file"], place["line"]] = record
         if name := task.get("name"):
             names = [str(attempt(name, scope.variables)), str(name)]
             names += [f"{role.name} : {name}" for role in scope.roles[-1:] for name in names]

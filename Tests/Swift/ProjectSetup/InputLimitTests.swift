@@ -1,4 +1,5 @@
 import Basics
+import DrillManifest
 import ProjectSetup
 import Testing
 
@@ -62,5 +63,30 @@ struct InputLimitTests {
         ])
         _ = try await repository.project.describe(inventory: "\(repository.path)/-hosts.ini", runbook: nil)
         #expect(try await repository.check().problems.map { $0.prefix { $0 != " " } } == ["-old.yml:4:"])
+    }
+
+    @Test func aLargeFileIsNeitherSearchedNorCopied() async throws {
+        let application = "apiVersion: argoproj.io/v1alpha1\nspec: {source: {repoURL: x}}\n"
+        let repository = try UsersRepository(with: ["dump.json": application])
+        #expect(try repository.project.hasApplications)
+        try repository.shell("truncate --size=40M dump.json")
+        #expect(try !repository.project.hasApplications)
+        try WorkingTree(of: repository.path).forReading.copy(to: "\(repository.path)/.git/copy")
+        try repository.shell(
+            "test $(stat --format=%b .git/copy/dump.json) = 0; cmp site.yml .git/copy/site.yml")
+
+        try await repository.initialize()
+        try repository.write(UsersRepository.play + "    - include_vars: dump.json\n", to: "site.yml")
+        let unread = try await repository.check().unread
+        #expect(unread.contains { $0.contains("dump.json: this file is larger than the limit") }, "\(unread)")
+    }
+
+    @Test func validateNamesAConflictInATemplate() async throws {
+        let repository = try UsersRepository(
+            tasks: "template: {src: a.j2, dest: /etc/a}", and: ["templates/a.j2": "a\n"])
+        try await repository.initialize()
+        try repository.write("a\n<<<<<<< HEAD\nb\n=======\n>>>>>>> c\n", to: "templates/a.j2")
+        #expect(
+            try await repository.check().problems.map { $0.prefix { $0 != " " } } == ["templates/a.j2:2:"])
     }
 }

@@ -92,10 +92,11 @@ struct ApplicationsReading: Decodable {
                 mounts: GitOps.mounts + [Mount(source: tools, target: "/tools")],
                 environment: ["PYTHONPATH": "/base"], checksYAML: false,
                 copy: { copy in
-                    try view(tree).copy(to: copy)
+                    try view(tree).forReading.copy(to: copy)
                     for clone in folders where clone != "." {
                         let place = SeededClone.place(of: URL(filePath: clone).lastPathComponent)
-                        try view(WorkingTree(of: "\(tree.folder)/\(clone)")).copy(to: "\(copy)/\(place)")
+                        try view(WorkingTree(of: "\(tree.folder)/\(clone)")).forReading.copy(
+                            to: "\(copy)/\(place)")
                     }
                     try remotes.write(to: URL(filePath: "\(copy)/.remotes.json"), options: .atomic)
                 },

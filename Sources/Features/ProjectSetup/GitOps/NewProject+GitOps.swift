@@ -9,13 +9,11 @@ extension NewProject {
     /// Whether a file of the repository looks like an Argo CD Application or ApplicationSet, in whatever encoding.
     package var hasApplications: Bool {
         tree.paths.contains { path in
-            guard [".yaml", ".yml", ".json"].contains(where: path.hasSuffix), !path.hasPrefix("drills/"),
-                !tree.isLink(path), let data = FileManager.default.contents(atPath: "\(tree.folder)/\(path)")
+            guard [".yaml", ".yml", ".json"].contains(where: path.hasSuffix), !path.hasPrefix("drills/")
             else { return false }
-            // Remove the zero bytes, so that ASCII words are found in UTF-16 files too.
-            let bytes = data.contains(0) ? data.filter { $0 != 0 } : data
-            func has(_ word: String) -> Bool { bytes.range(of: Data(word.utf8)) != nil }
-            return has("repoURL") && (has("argoproj.io") || (!path.hasSuffix(".json") && has("repoURL:")))
+            let text = RepositoryContents.text(of: path, in: tree.folder)
+            return text.has("repoURL")
+                && (text.has("argoproj.io") || (!path.hasSuffix(".json") && text.has("repoURL:")))
         }
     }
 

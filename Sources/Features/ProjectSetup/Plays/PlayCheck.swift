@@ -39,12 +39,13 @@ package struct PlayCheck {
         try checkFiles()
         checkRelease()
         let inputs = ProvisioningInputs(of: profile)
+        checkConflicts(in: inputs)
         checkProxySettings(in: inputs)
         guard !profile.inventories.isEmpty else { return }
         try await IsolatedAnsible.with(
             mounts: ansible.mounts, collections: collections, environment: ansible.environment, cache: cache
         ) { [files = manifest.files] target in
-            try files.tree?.copy(to: target, texts: inventories)
+            try files.tree?.forReading.copy(to: target, texts: inventories)
                 ?? FileManager.default.copyItem(atPath: files.folder, toPath: target)
         } _: { isolated in
             var broken: [String] = []
@@ -209,6 +210,16 @@ package struct PlayCheck {
         where here.observe == ProjectDraft.printsRelease && here.version != release {
             problems.append(
                 "\(file): it expects \(here.version), but `image.debian` is \(release); make them equal")
+        }
+    }
+
+    /// Reports a merge conflict in a file that no parser of ours reads, such as a script or a template.
+    private mutating func checkConflicts(in inputs: ProvisioningInputs) {
+        let folder = manifest.files.folder
+        for path in inputs.all
+        where inputs.includes(path) || "\(folder)/\(path)".hasPrefix(manifest.folder + "/") {
+            let conflict = YAMLError(conflictIn: RepositoryContents.text(of: path, in: folder), file: path)
+            problems += conflict.map { [$0.description] } ?? []
         }
     }
 

@@ -18,7 +18,7 @@ extension Profile {
             mounts: installation.mounts, collections: OwnCollection.all(of: manifest),
             environment: installation.environment, cache: cache
         ) { target in
-            try tree.copy(to: target, texts: inventories)
+            try tree.forReading.copy(to: target, texts: inventories)
         } _: { ansible in
             var tasks: [PlayTask] = []
             for arguments in playbookArguments {

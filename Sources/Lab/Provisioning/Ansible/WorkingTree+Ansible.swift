@@ -12,6 +12,6 @@ extension WorkingTree {
         let related: [[String]] = folders.values.filter { files in
             files.count <= 500 || files.contains { needed.contains($0) || $0.has(anyOf: signs) }
         }
-        return keeping(Array(related.joined()))
+        return keeping(Array(related.joined())).forReading
     }
 }
