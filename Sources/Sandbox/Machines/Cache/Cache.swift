@@ -9,6 +9,8 @@ import Foundation
 package struct Cache: Sendable {
     /// Its folder, outside every checkout.
     package let root: String
+    /// How many bytes it may have before a build.
+    var limit: Int64 = 30 << 30
 
     /// How long the steps of earlier bring-ups took.
     package var timings: Timings { Timings(folder: "\(root)/timings") }
@@ -21,9 +23,14 @@ package struct Cache: Sendable {
     ) throws -> Cache {
         // `$HOME` comes first, as it does for `~` in a shell.
         let home = environment["HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil } ?? NSHomeDirectory()
-        return Cache(
+        var cache = Cache(
             root: try PrivateFolder.open(
                 "DRILL_CACHE", in: environment, otherwise: "\(home)/.cache/recovery-drills"))
+        var disk = statvfs()
+        if statvfs(cache.root, &disk) == 0 {
+            cache.limit = min(cache.limit, Int64(clamping: disk.f_blocks * disk.f_frsize / 2))
+        }
+        return cache
     }
 
     /// Whether ``entry(kind:key:deadline:progress:build:)`` throws ``Missing`` where it would build, or wait for a build.
@@ -80,11 +87,7 @@ package struct Cache: Sendable {
         for left in [place.staging, place.folder] where exists(left) {
             try await Disk.remove(left)
         }
-        // Removes half-built entries of other keys too. After an edit the key is a new one, so no later build would
-        // replace them.
-        for item in (try? list()) ?? [] where item.state == .left && item.name.hasSuffix(".staging") {
-            _ = try? await remove(item)
-        }
+        await makeRoom()
         let before = timings.last(place.kind).map { " (last time \($0.inWords))" } ?? ""
         progress("building \(place.title)\(before)")
         let started = ContinuousClock.now

@@ -80,6 +80,20 @@ extension Cache {
         return removed
     }
 
+    /// Removes half-built entries, and those that were used longest ago until the cache is within its limit.
+    func makeRoom() async {
+        let listed = (try? list()) ?? []
+        var bytes = listed.reduce(0) { $0 + $1.bytes }
+        for item in listed.reversed() {
+            // After an edit the key is a new one, so no later build would replace a half-built entry.
+            let isHalfBuilt = item.state == .left && item.name.hasSuffix(".staging")
+            // A run lets go of its entries between two steps, and must then find them again.
+            let isOld = item.lastUsed.timeIntervalSinceNow < -3600
+            guard isHalfBuilt || bytes > limit && isOld, (try? await remove(item)) == true else { continue }
+            bytes -= item.bytes
+        }
+    }
+
     func listing(kind: String, name: String) throws -> CacheListing? {
         let stem = String(name.prefix { $0 != "." })
         // Skips folders that are not cache entries, such as the tools that `Scripts/setup.sh` keeps here.

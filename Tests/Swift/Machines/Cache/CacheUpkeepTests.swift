@@ -97,4 +97,21 @@ import Testing
         #expect(cache.timings.last("boot pi1/pi2 …") == .milliseconds(1500))
         #expect(cache.timings.last("never ran") == nil)
     }
+
+    @Test func aBuildMakesRoomButKeepsWhatIsInUseOrRecent() async throws {
+        let used = try await entry("used", lastUsed: Date(timeIntervalSinceNow: -90_000))
+        let oldest = try await entry("oldest", lastUsed: Date(timeIntervalSinceNow: -80_000))
+        let old = try await entry("old", lastUsed: Date(timeIntervalSinceNow: -70_000))
+        let recent = try await entry("recent")
+        for entry in [oldest, old, recent] { entry.release() }
+        func left(afterBuildWithin limit: Int64) async throws -> [Bool] {
+            var small = cache
+            small.limit = limit
+            try await small.entry(kind: "kind-\(limit)", key: CacheKey()) { _ in }.release()
+            return [used, oldest, old, recent].map { exists($0.path) }
+        }
+        #expect(try await left(afterBuildWithin: 5 << 20) == [true, true, true, true])
+        #expect(try await left(afterBuildWithin: 4 << 20) == [true, false, true, true])
+        #expect(try await left(afterBuildWithin: 0) == [true, false, false, true])
+    }
 }
