@@ -25,7 +25,7 @@ def test_a_new_package_passes_on_one_screen_and_the_next_base_is_ready(new_proje
     office_changes.make("new-package", project, CHANGES)
     project.edit("site.yml", "- hosts", f"# {uuid.uuid4()}\n- hosts")
     printed = project.drillctl("apply", CI="")
-    assert "1 passed" in printed and "package tree" in printed and len(printed.splitlines()) <= 30
+    assert "1 passed" in printed and "package tree" in printed and len(printed.partition("\n\n")[2].splitlines()) <= 30
 
     project.commit()
     office_changes.make("only-a-note", project, CHANGES)

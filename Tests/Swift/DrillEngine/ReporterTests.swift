@@ -113,4 +113,11 @@ struct ReporterTests {
         }
         #expect(written.take() == said)
     }
+
+    @Test(arguments: [Reporter.Level.brief, .normal])
+    func `without a terminal, a change says what it does as a drill does`(level: Reporter.Level) async {
+        let reporter = reporter(level)
+        await reporter.showingCase("A") { reporter.say("applying") }
+        #expect(written.take() == "A: applying\n")
+    }
 }

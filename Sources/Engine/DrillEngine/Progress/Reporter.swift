@@ -13,7 +13,7 @@ package final class Reporter: Sendable {
     package enum Level: Sendable {
         /// Prints only errors.
         case quiet
-        /// At a terminal, shows one updating line for each case; elsewhere, prints a line only every few minutes.
+        /// Like `normal`, but shows the building of a lab as a case, and leaves the results to a short table.
         case brief
         /// At a terminal, shows one updating line for each case; elsewhere, prints every progress message.
         case normal
@@ -28,11 +28,6 @@ package final class Reporter: Sendable {
     /// The reminder may be up to a second late, because the time is checked once a second.
     static let longestSilence = Duration.seconds(65)
 
-    /// The pauses between "still running" reminders at the level `brief`; the last pause repeats.
-    ///
-    /// No pause reaches 10 minutes, because some CI services end a job that is silent for that long.
-    private static let briefSilences: [Duration] = [.seconds(120), .seconds(240), .seconds(480)]
-
     /// The id of the case that the current task belongs to; nil outside a case.
     @TaskLocal private static var currentCase: Int?
 
@@ -45,18 +40,11 @@ package final class Reporter: Sendable {
         /// The work in progress before the first case begins, in words; it is printed after a long silence.
         var preparation: String?
         var lastPrintedAt = ContinuousClock.now
-        var reminders = 0
         var ticker: (any DispatchSourceTimer)?
 
         var isAtTerminal: Bool { screen.size() != nil }
 
-        var printsEveryMessage: Bool { level == .verbose || (level == .normal && !isAtTerminal) }
-
-        var allowedSilence: Duration {
-            guard level == .brief else { return Reporter.longestSilence }
-            let pauses = Reporter.briefSilences
-            return pauses[min(reminders, pauses.count - 1)]
-        }
+        var printsEveryMessage: Bool { level == .verbose || !isAtTerminal }
     }
 
     private let state: Mutex<State>
@@ -175,7 +163,7 @@ package final class Reporter: Sendable {
         state.withLock { state in
             guard state.level != .quiet else { return }
             let hasCases = !state.board.isEmpty
-            let wasSilentTooLong = state.lastPrintedAt.duration(to: now) >= state.allowedSilence
+            let wasSilentTooLong = state.lastPrintedAt.duration(to: now) >= Self.longestSilence
             if hasCases, state.isAtTerminal {
                 Self.redrawRunningCases(in: &state)
             } else if wasSilentTooLong {
@@ -186,7 +174,6 @@ package final class Reporter: Sendable {
 
     private static func printReminder(in state: inout State, at now: ContinuousClock.Instant) {
         if !state.board.isEmpty {
-            state.reminders += 1
             show(reminderLines(of: state, at: now), in: &state)
         } else if let preparation = state.preparation {
             show(["\(state.program): \(preparation) …"], in: &state)
@@ -196,8 +183,7 @@ package final class Reporter: Sendable {
     private static func reminderLines(of state: State, at now: ContinuousClock.Instant) -> [String] {
         let running = state.board.running(at: now)
         guard !running.isEmpty else { return ["\(state.program): waiting for a slot; \(state.board.tally)"] }
-        let shown = state.level == .brief ? Array(running.prefix(1)) : running
-        return shown.map { one in
+        return running.map { one in
             // A long step reports its own time, as in `provision again … 4 min 12 s so far`.
             let phase = one.phase.replacing(/( … [^;]+) so far/) { "\($0.1) in this step" }
             return "\(one.title): \(phase)\(phase.contains("…") ? "" : " …") (\(one.time) in all)"
