@@ -39,4 +39,31 @@ struct BackupGapTests {
         #expect(gaps(in: survey(["customers": 0, "drafts": 5])) == ["db: table customers has no rows"])
         #expect(gaps(in: survey(["customers": 400, "drafts": 0], hasKeys: false)).count == 2)
     }
+
+    private func shrunk(to rows: [String: Int]) -> [String] {
+        let lab = survey(["customers": 3, "orders": 3, "sessions": 3])
+        func counts(_ restored: LabSurvey) -> [String: Int] {
+            BackupGap.counts(in: restored, namedIn: lab, targets: nil)
+        }
+        let last = counts(survey(["customers": 400, "orders": 1000, "sessions": 100]))
+        return BackupGap.shrunk(in: survey(rows), to: counts(survey(rows)), from: last).map(\.label)
+    }
+
+    @Test func `half of the last restore is a gap`() {
+        #expect(
+            shrunk(to: ["customers": 300, "orders": 400, "sessions": 50]) == [
+                "db: database books", "db: table orders",
+            ])
+        #expect(shrunk(to: ["customers": 30, "orders": 1100, "sessions": 100]) == ["db: table customers"])
+    }
+
+    @Test func `somewhat fewer rows are fine, and so is a small table that was purged`() {
+        #expect(shrunk(to: ["customers": 350, "orders": 900, "sessions": 1]).isEmpty)
+    }
+
+    @Test func `the counts name no table that only production has`() {
+        let counts = BackupGap.counts(
+            in: survey(["customers": 50, "merger": 50]), namedIn: survey(["customers": 3]), targets: nil)
+        #expect(counts == ["db: database books": 100, "db: table customers": 50])
+    }
 }

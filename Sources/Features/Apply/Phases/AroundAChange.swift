@@ -76,7 +76,7 @@ struct SurveyBase: Phase {
             record.survey?.restored = beforeRestore.map { RestoredData(from: $0, to: before) }
             record.survey?.seconds = lab.now - began
             guard let beforeRestore, record.draft.backups != nil else { return }
-            record.gapsOfRealBackup = BackupGap.all(from: beforeRestore, to: before, targets: nil)
+            lab.compare(before, with: beforeRestore, targets: nil, in: &record)
         }
         record.change?.refusedBefore = try await refusedLogins
     }

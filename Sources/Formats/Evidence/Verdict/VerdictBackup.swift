@@ -11,6 +11,8 @@ extension Verdict {
         package var bytes: Int
         /// SHA-256 of its content, or of the names and sizes of a folder's files, in lower-case hexadecimal.
         package var sha256: String
+        /// How many rows or files each database, table and folder had after the restore; only a case's first backup has it.
+        package var counts: [String: Int]?
 
         package init(name: String, file: String, ageSeconds: Double, bytes: Int, sha256: String) {
             self.name = name
