@@ -7,8 +7,8 @@ production:
   networks: [192.168.1.201/32, 192.168.1.202/32, 192.168.1.203/32]
   backupEvery: 24h
   acceptedGaps:
-    "pi1: /var/lib/redis": It is the cache of Argo CD, which fills it again from Git.
-    "pi2: /srv/*/secrets": The plays copy them from the secret store, as NodeLoss shows.
+    "pi1: /var/lib/redis: no job saves it": It is the cache of Argo CD, which fills it again from Git.
+    "pi2: /srv/*/secrets: no job saves it": The plays copy them from the secret store, as NodeLoss shows.
 
 machines:
   pi1: {aliases: [pi1.home], cpus: 2, memory: 2GiB}

@@ -1,19 +1,21 @@
 package import Evidence
 import Report
-import Runbooks
+package import Runbooks
 
 /// The summary at the end of a game day: one line for each section, and one for the backups of each profile.
 package struct GameDayClosing: Sendable {
     /// The lines, in the plan's order.
     package let lines: [[String]]
-    /// Whether every case passed, except for those that the plan leaves out, and the backups have no gap.
+    /// Whether every case that the plan runs has passed, each other section is excused, and the backups have no gap.
     package let allPassed: Bool
 
     /// The headings of the lines' columns.
     package static let heads = ["PROFILE", "SECTION", "VERDICT", "CASES", "RECOVERY AT MOST"]
 
-    package init(_ plan: GameDayPlan, _ board: GameDayBoard, data: [DataTable]) {
-        var allPassed = data.allSatisfy { $0.result == .passed }
+    package init(
+        _ plan: GameDayPlan, _ board: GameDayBoard, data: [DataTable], undrilled: [UndrilledSection] = []
+    ) {
+        var allPassed = data.allSatisfy { $0.result == .passed } && undrilled.allSatisfy(\.isExcused)
         let ofSections = plan.rows.map { row in
             let asked = plan.asked(in: row)
             let verdicts = asked.filter { !plan.leftOut.contains($0) || board.hasAnswer($0) }.map(
@@ -40,7 +42,10 @@ package struct GameDayClosing: Sendable {
                 table.isKnown ? gaps.counting("gap") : "-", "-",
             ]
         }
-        lines = ofSections + ofBackups
+        let ofOthers = undrilled.map {
+            [$0.profile, $0.title, $0.isExcused ? "waived" : "failed", $0.reason, "-"]
+        }
+        lines = ofSections + ofOthers + ofBackups
         self.allPassed = allPassed
     }
 }

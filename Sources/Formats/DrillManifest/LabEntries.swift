@@ -9,8 +9,8 @@ extension ProfileManifest {
         package let names: [String]
         /// How often it takes its backups.
         package let backupEvery: Duration?
-        /// The data whose gap in the backups is no failure of a game day, as a pattern of its name, with the reason.
-        package let acceptedGaps: [(data: String, reason: String)]
+        /// The gaps in the backups that fail no game day, each as a pattern of its line, with the reason.
+        package let acceptedGaps: [(entry: String, reason: String)]
         /// Production's Ansible inventory, relative to the profile's files; `drillctl init` derives the sandbox's from it.
         package let inventory: String?
 

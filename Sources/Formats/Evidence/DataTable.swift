@@ -1,4 +1,5 @@
 import Basics
+import Foundation
 
 /// One row for each database, volume and data folder of a lab: how it is backed up, and whether a drill restored it.
 package struct DataTable: Sendable {
@@ -9,6 +10,7 @@ package struct DataTable: Sendable {
         /// It names some of what is missing.
         case savedInPart(String)
         case onSameMachine
+        case inSameStorage
         case notScheduled
         /// Both are in seconds.
         case tooRare(pause: Double, allowed: Double)
@@ -19,29 +21,60 @@ package struct DataTable: Sendable {
             case .notKnown: "it is not known what saves it"
             case .savedInPart(let missing): "its copy lacks \(missing)"
             case .onSameMachine: "no copy outlives its volume and its machine"
+            case .inSameStorage: "its copy is in Longhorn too"
             case .notScheduled: "no schedule is known for its copy"
             case .tooRare(let pause, let allowed):
                 "its copy can be \(pause.asPause) old, but only \(allowed.asPause) may be lost"
-
             }
         }
     }
 
-    package struct Row: Sendable, Equatable {
+    package struct Row: Sendable {
         package let data: String, savedBy: String, copyIsOn: String, restoredIn: String
-        package let gap: Gap?
+        /// What is wrong with its copy, however often that is made.
+        let defect: Gap?
+        /// The longest time between two copies, in seconds; nil if it has a defect, or needs no copy.
+        let pause: Double?
+        /// The seconds of writes that its drills may lose.
+        package var lossBudget: Double?
+        /// The manifest's `backupEvery`, in seconds.
+        package var statedPause: Double?
+        /// Whether it is on a machine of a built-in base, so that production has it on a machine of any name.
+        package var isOnStandIn = false
         /// The manifest's reason for living with the gap.
-        package var acceptance: String?
+        fileprivate(set) var acceptance: String?
 
-        package init(data: String, savedBy: String, copyIsOn: String, restoredIn: String, gap: Gap?) {
+        package init(
+            data: String, savedBy: String, copyIsOn: String, restoredIn: String, gap: Gap?,
+            pause: Double? = nil
+        ) {
             self.data = data
             self.savedBy = savedBy
             self.copyIsOn = copyIsOn
             self.restoredIn = restoredIn
-            self.gap = gap
+            defect = gap
+            self.pause = gap == nil ? pause : nil
+        }
+
+        package var gap: Gap? {
+            let day = 86_400.0
+            let allowed = min(lossBudget ?? day, statedPause ?? .infinity)
+            return defect ?? pause.flatMap { $0 > allowed ? .tooRare(pause: $0, allowed: allowed) : nil }
         }
 
         package var isOpenGap: Bool { gap != nil && acceptance == nil }
+
+        /// Whether an entry of `acceptedGaps` names this data and its gap.
+        ///
+        /// No `*` can stand for the gap, which may become a worse one. Who can do without any copy accepts each gap.
+        fileprivate func isAccepted(by entry: String) -> Bool {
+            guard let gap else { return false }
+            return [gap, .notSaved].contains { gap in
+                let line = "\(data): \(gap.words)"
+                let spelled = if case .savedInPart = gap { Gap.savedInPart("").words } else { gap.words }
+                return entry == line || entry.contains(": \(spelled)") && fnmatch(entry, line, 0) == 0
+            }
+        }
     }
 
     package let profile: String
@@ -51,17 +84,34 @@ package struct DataTable: Sendable {
     package let footnotes: [String]
     /// False if the lab could not be read.
     package let isKnown: Bool
+    let remarks: [String]
+    let acceptedGaps: [(entry: String, reason: String)]
 
     /// - Parameter rows: Nil if the lab could not be read.
-    package init(profile: String, rows: [Row]?, remarks: [String]) {
+    package init(
+        profile: String, rows: [Row]?, remarks: [String], acceptedGaps: [(entry: String, reason: String)] = []
+    ) {
         self.profile = profile
-
+        self.remarks = remarks
+        self.acceptedGaps = acceptedGaps
         isKnown = rows != nil
-        self.rows = (rows ?? []).sorted { one, other in
+        let rows = (rows ?? []).map { row in
+            var judged = row
+            judged.acceptance = acceptedGaps.first { row.isAccepted(by: $0.entry) }?.reason
+            return judged
+        }
+        self.rows = rows.sorted { one, other in
             guard one.gap != other.gap else { return one.data < other.data }
             return one.gap.map { gap in other.gap.map { gap < $0 } ?? true } ?? false
         }
-        footnotes = Self.footnotes(on: self.rows, remarks: remarks)
+        let needless = acceptedGaps.map(\.entry).filter { entry in !rows.contains { $0.isAccepted(by: entry) }
+        }
+        footnotes = Self.footnotes(
+            on: self.rows,
+            remarks: remarks
+                + needless.map {
+                    "`\($0)` under `acceptedGaps` names no data with its gap; correct or remove it."
+                })
     }
 
     package var result: Verdict.Result {
@@ -84,7 +134,7 @@ package struct DataTable: Sendable {
         }
         let next = rows.first(where: \.isOpenGap).map {
             "next: A gap fails a game day. Close it, or accept it under `production` in the manifest: "
-                + "`acceptedGaps: {\"\($0.data)\": YOUR REASON}`"
+                + "`acceptedGaps: {\"\($0.data): \($0.gap?.words ?? "")\": YOUR REASON}`"
         }
         // The marks of a quote stay, since the report must drop it.
         return (gaps + remarks + [next].compactMap(\.self)).map { $0.replacing("\n", with: " ") }

@@ -44,9 +44,9 @@ def test_a_backup_must_leave_its_machine_as_often_as_the_loss_budget_says(new_pr
     printed = project.drillctl("gameday")
     assert "gap: office: database books: no copy outlives its volume and its machine" in printed
     assert re.search("1 of 1 passed.*The backups +failed", printed, re.DOTALL)
+    assert re.search("failed +no drill, and no waiver", printed)
 
-    project.edit(
-        manifest, "  names: []\n", "  names: []\n  acceptedGaps: {'office: *': The provider saves the disk.}\n"
-    )
+    entry = "'office: *: no copy outlives its volume and its machine': The provider saves the disk."
+    project.edit(manifest, "  names: []\n", f"  names: []\n  acceptedGaps: {{{entry}}}\n")
     printed = project.drillctl("gameday")
     assert re.search("The backups +passed", printed) and "(The provider saves the disk.)" in printed

@@ -119,7 +119,7 @@ def test_an_empty_section_fails(project, drill):
 
 
 @pytest.mark.lab(minutes=9)
-def test_a_game_day_passes_only_once_the_documents_are_copied_away_each_day(project):
+def test_a_game_day_fails_while_the_only_copy_of_the_documents_is_in_longhorn_too(project):
     rows = (project.folder / "RECOVERY_MAP.md").read_text()
     (project.folder / "RECOVERY_MAP.md").write_text(re.sub(r"\| sandbox \|(?!.*DatabaseDrop).*\n", "", rows))
     metrics = project.folder / "evidence/gameday/metrics.prom"
@@ -132,10 +132,10 @@ def test_a_game_day_passes_only_once_the_documents_are_copied_away_each_day(proj
         copy.write_text(COPY)
         subprocess.run(["git", "add", copy], cwd=copy.parent, check=True)
         printed = project.drillctl("gameday")
-        assert re.search("The backups +passed", printed) and "claim erp/copies" in printed, printed
+        assert re.search("gap: .*claim erp/documents: its copy is in Longhorn too", printed), printed
+        assert re.search("The backups +failed", printed) and "claim erp/copies" in printed
     finally:
         subprocess.run(["git", "rm", "--quiet", "--force", copy], cwd=copy.parent, check=True)
-    assert "recovery_gameday_success 1" in metrics.read_text()
 
 
 def test_a_timeout_has_the_state_of_the_pod(project):

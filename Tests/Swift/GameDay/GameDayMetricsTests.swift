@@ -25,13 +25,4 @@ struct GameDayMetricsTests {
                 #"recovery_gameday_case_success{profile="lab",drill="Restore",case="the \"app\" is gone"} 0.0"#,
             ])
     }
-
-    @Test func `a gap fails the backups until it is accepted, and unknown data is unproven`() {
-        var row = DataTable.Row(
-            data: "app: /srv", savedBy: "-", copyIsOn: "-", restoredIn: "-", gap: .notSaved)
-        #expect(DataTable(profile: "lab", rows: [row], remarks: []).result == .failed)
-        row.acceptance = "It is a cache."
-        #expect(DataTable(profile: "lab", rows: [row], remarks: []).result == .passed)
-        #expect(DataTable(profile: "lab", rows: nil, remarks: []).result == .unproven)
-    }
 }

@@ -1,3 +1,5 @@
+import Foundation
+
 /// Compares RECOVERY_MAP.md with the runbooks and the drills.
 package struct MapCheck: Sendable {
     /// The map.
@@ -44,7 +46,35 @@ package struct MapCheck: Sendable {
 
     private func uncovered(excusedBy waivers: [RecoveryMap.Waiver]) -> [RunbookProblem] {
         runbooks.sorted { $0.key < $1.key }.flatMap { profile, runbook in
-            uncovered(in: runbook, of: profile, excusedBy: waivers)
+            uncovered(in: runbook, of: profile, excusedBy: waivers).map { section in
+                RunbookProblem(
+                    file: runbook.path, line: section.line,
+                    message:
+                        "no drill tests \"\(section.title)\" and it has no waiver; give it a row in \(map.name)"
+                )
+            }
+        }
+    }
+
+    /// The sections that are waived, and those that have neither a drill nor a waiver.
+    package func undrilled() -> [UndrilledSection] {
+        let forgotten = runbooks.sorted { $0.key < $1.key }.flatMap { profile, runbook in
+            uncovered(in: runbook, of: profile, excusedBy: map.waivers).map { (profile, $0.title, Day?.none) }
+        }
+        func file(of profile: String) -> URL? {
+            runbooks[profile].map { URL(filePath: $0.path).standardizedFileURL }
+        }
+        return (map.waivers.map { ($0.profile, $0.section, Day?.some($0.until)) } + forgotten).map {
+            profile, title, until in
+            // Several labs may share a runbook, whose sections need a drill in only one of them.
+            let drill = map.rows.first { row in
+                row.section == title && file(of: row.profile) == file(of: profile)
+            }
+            let state: UndrilledSection.State =
+                drill.map { .drilled(profile: $0.profile) } ?? until.map {
+                    $0 < today ? .ended(on: $0) : .waived(until: $0)
+                } ?? .forgotten
+            return UndrilledSection(profile: profile, title: title, state: state)
         }
     }
 
@@ -156,7 +186,7 @@ package struct MapCheck: Sendable {
     /// A heading that has nested headings, but no steps of its own, is only a title and needs no drill.
     private func uncovered(
         in runbook: Runbook, of profile: String, excusedBy waivers: [RecoveryMap.Waiver]
-    ) -> [RunbookProblem] {
+    ) -> [Section] {
         func titles(_ title: String, drill: String) -> [String] {
             [title] + runbook.sections(titled: title, drill: drill).map(\.title)
         }
@@ -172,11 +202,7 @@ package struct MapCheck: Sendable {
             guard isNamed || !section.isOnlyTitle else { return nil }
             // Nested sections are part of this section, and are not reported again.
             coveredUpTo = section.lastLine
-            guard !isNamed else { return nil }
-            return RunbookProblem(
-                file: runbook.path, line: section.line,
-                message: "no drill tests \"\(section.title)\" and it has no waiver; give it a row in "
-                    + "\(map.name)")
+            return isNamed ? nil : section
         }
     }
 }

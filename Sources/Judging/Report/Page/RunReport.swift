@@ -24,15 +24,17 @@ package struct RunReport: Sendable {
     }
 
     /// The page; every text in it that came from a run is escaped.
-    package func html(data: [DataTable] = []) throws -> String {
+    package func html(data: [DataTable] = [], alerts: [String] = []) throws -> String {
         let names = runs.map(\.name)
         let title = names.count == 1 ? "Drill report \(names[0])" : "Drill report, \(names.count) runs"
         var page = ReportPage(
             runs, asked: asked, history: history, title: title, style: Self.text(PackageResources.style_css))
         page.dataTables = data.filter { !$0.rows.isEmpty || !$0.footnotes.isEmpty }
-        page.alerts += data.filter { $0.result != .passed }.map {
-            "The backups of profile \($0.profile) have not passed. Their table says why."
-        }
+        page.alerts +=
+            alerts
+            + data.filter { $0.result != .passed }.map {
+                "The backups of profile \($0.profile) have not passed. Their table says why."
+            }
         guard let html = try Self.library().render(page, withTemplate: "page") else {
             preconditionFailure("the library holds the template it was made with")
         }

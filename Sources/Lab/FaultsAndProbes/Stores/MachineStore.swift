@@ -137,6 +137,11 @@ package struct MachineStore: Sendable, Equatable {
         }
     }
 
+    /// Makes another database in its PostgreSQL.
+    package func creating(database name: String) -> String {
+        "\(client) <<<" + "CREATE DATABASE \"\(name.replacing("\"", with: "\"\""))\";".asShellWord
+    }
+
     /// Stores its input under the number `$1`.
     package var write: String {
         switch kind {

@@ -25,6 +25,8 @@ package struct BackupJobs {
         var skippedTables: [String: Set<String>] = [:]
         /// The claims with replicas on which it has left a copy.
         var replicatedClaims: Set<String> = []
+        /// The machines on which it has left copies only on such claims.
+        var machinesOfClaims: Set<String> = []
         /// The claims whose volumes Longhorn backed up while the job ran.
         var savedClaims: Set<String> = []
         /// The folders of data that it has listed, by their machines.
@@ -35,10 +37,31 @@ package struct BackupJobs {
         /// The earlier jobs whose files this job has read, as when it uploads another job's dump.
         package var sources: Set<Int> = []
 
+        /// Notes its backups on a machine, which may be in the folders of claims with replicas.
+        mutating func leave(
+            _ backups: Set<String>, on machine: String,
+            besideClaims replicated: [(claim: String, folder: String)]
+        ) {
+            guard !backups.isEmpty else { return }
+            let claims = backups.map { path in replicated.first { path.isAt($0.folder) }?.claim }
+            places.append(machine)
+            replicatedClaims.formUnion(claims.compactMap(\.self))
+            if !claims.contains(nil) { machinesOfClaims.insert(machine) }
+        }
+
         /// Where it has left a copy that outlives the volume and the machine of some data.
         func places(awayFrom part: LabData.Part) -> [String] {
             places.filter { place in !part.files.contains { $0.machine == place } }
                 + replicatedClaims.subtracting(part.files.compactMap(\.claim)).sorted().map { "claim \($0)" }
+        }
+
+        /// Those of them that also outlive Longhorn if the data is there, since one outage can take all its volumes.
+        func places(outsideStorageOf part: LabData.Part, in coverage: DataCoverage) -> [String] {
+            guard part.files.contains(where: { $0.claim.map(coverage.replicatedClaims.contains) == true })
+            else {
+                return places(awayFrom: part)
+            }
+            return places.filter { !machinesOfClaims.contains($0) && places(awayFrom: part).contains($0) }
         }
 
         /// Whether it has made a base backup of PostgreSQL, which reads only a few files if it is incremental.
@@ -108,18 +131,14 @@ package struct BackupJobs {
         let replicated = survey.foldersOfReplicatedClaims
         for (number, own) in copies {
             jobs[number]?.copies = own
-            let backups = own.flatMap { machine, paths in
-                paths.filter { !withBackups.isLiveData($0, on: machine) }
+            for (machine, paths) in own.sorted(by: { $0.key < $1.key }) {
+                let backups = paths.filter { !withBackups.isLiveData($0, on: machine) }
+                jobs[number]?.leave(backups, on: machine, besideClaims: replicated)
             }
-            let used = replicated.filter { _, folder in backups.contains { $0.isAt(folder) } }
-            jobs[number]?.replicatedClaims = Set(used.map(\.claim))
-            jobs[number]?.places += own.filter { machine, paths in
-                !paths.allSatisfy { withBackups.isLiveData($0, on: machine) }
-            }.keys.sorted()
         }
         coverage = DataCoverage(
             data: withBackups, jobs: jobs, alwaysRead: whileIdle.read, counted: Set(counts.keys),
-            longhornClaims: Set(survey.longhornVolumes.keys),
+            longhornClaims: Set(survey.longhornVolumes.keys), replicatedClaims: Set(replicated.map(\.claim)),
             remarks: remarks)
         // Count only a job's last run: an hourly job may fail in its first run because there is nothing to upload yet.
         coverage.idleJobs = failures.sorted { $0.key < $1.key }.compactMap { number, error in

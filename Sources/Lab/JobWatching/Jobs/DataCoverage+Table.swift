@@ -2,7 +2,6 @@ import Basics
 package import DrillLab
 import DrillManifest
 package import Evidence
-import Findings
 import Provisioning
 package import Runbooks
 import Surveys
@@ -18,7 +17,6 @@ extension DataCoverage {
         let production = profile.manifest.production
         var rows = [DataTable.Row]()
         var unused = [String]()
-        var standIns = [String]()
         for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
             if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
             if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }
@@ -35,39 +33,30 @@ extension DataCoverage {
                 continue
             }
             let stated = production.backupEvery?.seconds
-            let limits = restores.compactMap { $0.allowedLoss(by: map) } + [stated].compactMap(\.self)
             let foreign = cases.filter { one in !restores.contains { $0.outline.drill == one.drill } }
                 .flatMap(\.backup)
-            var row = row(
-                of: part, restores: restores, besides: foreign, limit: limits.min(),
-                statedPause: stated)
-            // Production's Vault runs in another way than a built-in base's, and so may its backup.
-            if row.gap == .notKnown, part.server?.place == "vault", profile.manifest.base != nil {
-                standIns.append(row.data)
-                continue
-            }
-            row.acceptance = production.acceptedGaps.first { Declarations.matches($0.data, row.data) }?.reason
+            var row = row(of: part, restores: restores, besides: foreign, statedPause: stated)
+            row.lossBudget = restores.compactMap { $0.allowedLoss(by: map) }.min()
+            row.statedPause = stated
+            row.isOnStandIn =
+                profile.manifest.base != nil
+                && profile.manifest.machines.contains { row.data.hasPrefix("\($0.name): ") }
             rows.append(row)
-        }
-        let needless = production.acceptedGaps.map(\.data).filter { entry in
-            !rows.contains { $0.gap != nil && Declarations.matches(entry, $0.data) }
         }
         let lists = [
             ("These folders have files too, but no service was seen to use them", unused),
             ("These databases are empty in the lab, so it is not known what saves them", data.emptyDatabases),
-            ("The lab has only a stand-in for these, so check their backups yourself", standIns),
-            ("These entries of `acceptedGaps` match no gap, so remove them", needless),
         ].filter { !$1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))." }
         return DataTable(
-            profile: profile.name, rows: rows, remarks: idleJobs.map { "The job \($0)" } + remarks + lists)
+            profile: profile.name, rows: rows, remarks: idleJobs.map { "The job \($0)" } + remarks + lists,
+            acceptedGaps: production.acceptedGaps)
     }
 
     /// - Parameters:
     ///   - foreign: The backups of the drills that restore other data.
-    ///   - limit: The seconds of writes that may be lost.
     ///   - statedPause: The manifest's `backupEvery`, which stands for the schedule of a job that the lab does not start.
-    private func row(
-        of part: LabData.Part, restores: [Restore], besides foreign: [Profile.BackupStep], limit: Double?,
+    func row(
+        of part: LabData.Part, restores: [Restore], besides foreign: [Profile.BackupStep],
         statedPause: Double?
     )
         -> DataTable.Row
@@ -93,7 +82,8 @@ extension DataCoverage {
                 gap: isKnown ? .notSaved : .notKnown)
         }
         let chain = withCarriers(savers).compactMap { jobs[$0] }
-        let senders = chain.filter { !$0.places(awayFrom: part).isEmpty }
+        let senders = chain.filter { !$0.places(outsideStorageOf: part, in: self).isEmpty }
+        let nearby = chain.flatMap { $0.places(awayFrom: part) }
         let own = savers.compactMap { jobs[$0] }
         let pauses = [own, senders].map { Self.longestPause(of: $0, stated: statedPause) }
         let isInPart = !readers.isEmpty && !missing.isEmpty
@@ -101,24 +91,24 @@ extension DataCoverage {
             if isInPart {
                 .savedInPart(missing.inWords)
             } else if senders.isEmpty {
-                .onSameMachine
+                nearby.isEmpty ? .onSameMachine : .inSameStorage
             } else if pauses.contains(nil) {
                 .notScheduled
-            } else if let limit, let pause = pauses.compactMap(\.self).max(), pause > limit {
-                .tooRare(pause: pause, allowed: limit)
             } else {
                 nil
             }
         let names = own.map {
             $0.scheduled.name + ($0.scheduled.listed == nil ? " (nothing schedules it)" : "")
         }
-        let elsewhere = senders.flatMap { $0.places(awayFrom: part) }.distinct.joined(separator: ", ")
+        let elsewhere =
+            senders.isEmpty ? nearby : senders.flatMap { $0.places(outsideStorageOf: part, in: self) }
         return .init(
             data: data.title(of: part),
             savedBy: names.distinct.joined(separator: ", ") + (isInPart ? " (in part)" : ""),
             copyIsOn: chain.allSatisfy(\.places.isEmpty)
-                ? "not known" : senders.isEmpty ? "the same machine" : elsewhere,
-            restoredIn: restoredIn, gap: gap)
+                ? "not known"
+                : elsewhere.isEmpty ? "the same machine" : elsewhere.distinct.joined(separator: ", "),
+            restoredIn: restoredIn, gap: gap, pause: pauses.compactMap(\.self).max())
     }
 
     /// Plays may also fill a claim or an app's own folder with sample data, which production's plays do not bring back.
@@ -157,7 +147,7 @@ extension DataCoverage {
 }
 
 /// What one drill case shows about the restore of one part of the data.
-private struct Restore {
+struct Restore {
     /// The results, the most informative first.
     enum State: String, CaseIterable {
         case passed, failed, unproven

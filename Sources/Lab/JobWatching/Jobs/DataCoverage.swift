@@ -15,6 +15,8 @@ package struct DataCoverage {
     var counted: Set<String> = []
     /// The claims on Longhorn volumes; for these it is always known whether a job has saved them.
     var longhornClaims: Set<String> = []
+    /// The claims that production has in Longhorn, also if the lab has a stand-in for that.
+    var replicatedClaims: Set<String> = []
     /// The paths of the files that the plays install, and so bring back without any copy.
     package var installed: Set<String> = []
     package var remarks: [String] = []

@@ -19,7 +19,7 @@ struct GameDayCommand: AsyncParsableCommand {
         discussion: """
             Runs the drills of RECOVERY_MAP.md profile by profile, shortest recovery budget first. Each case \
             runs on the fastest provider that supports it. At the end, even after failures, it prints \
-            one line for each section and the table of all data, writes one report and metrics.prom, checks the evidence chain and searches its output \
+            one line for each section, also for the waived ones, and the table of all data, writes one report and metrics.prom, checks the evidence chain and searches its output \
             for secrets. It does not edit RECOVERY_MAP.md, since the gate ignores drills run in a tree with \
             uncommitted changes.
 
@@ -27,7 +27,7 @@ struct GameDayCommand: AsyncParsableCommand {
             skips the cases that already passed or failed. It starts over, and says so, if the commit, the \
             harness, a runbook, a profile's files or the map changed, or if three days have passed.
 
-            Exits 0 when every case passed. Exits 1 when a case did not pass, the backups have a gap, the \
+            Exits 0 when every case passed. Exits 1 when a case did not pass, a section has neither a drill nor a valid waiver, the backups have a gap, the \
             evidence has a secret or a broken chain, or one of the inputs above changed during the run. \
             Exits 2 when the game day could not run.
 
@@ -78,6 +78,9 @@ struct GameDayCommand: AsyncParsableCommand {
             tell("uncommitted changes: the gate will ignore this game day unless you commit first")
         }
         var plan = try plan(of: checkout)
+        let undrilled = try MapCommand.check(of: checkout).undrilled().filter {
+            profile == nil || $0.profile == profile
+        }
         let shelf = GameDayShelf(of: store)
         let profiles = try plan.profiles.map { try checkout.profile(named: $0) }
         for profile in profiles where badNight {
@@ -109,7 +112,7 @@ struct GameDayCommand: AsyncParsableCommand {
         let folder = shelf.folder(of: ended)
         let board = try GameDayBoard(ended, in: store)
         let data = try await Interrupt.guarding("the reading of the backups") { [plan] in
-            try await dataTables(of: plan, board)
+            try await dataTables(of: checkout, plan, board)
         }
         metrics.data = data
         metrics.cases = plan.cases.filter { !plan.leftOut.contains($0) }.map {
@@ -117,7 +120,7 @@ struct GameDayCommand: AsyncParsableCommand {
         }
         // Each of these runs even if another one failed, so that one error does not hide the other results.
         let results = [
-            Result { try close(board, plan, store, data: data, folder: folder) },
+            Result { try close(board, plan, store, data: data, undrilled: undrilled, folder: folder) },
             Result {
                 try ask(["secrets", folder.path] + board.runs.map { store.root.appending(path: $0).path })
             },
@@ -150,17 +153,25 @@ struct GameDayCommand: AsyncParsableCommand {
         return GameDayPlan(rows)
     }
 
-    /// The table of all data for each profile of which a case has run.
-    private func dataTables(of plan: GameDayPlan, _ board: GameDayBoard) async throws -> [DataTable] {
-        var tables: [DataTable] = []
-        for name in plan.profiles {
-            let verdicts = plan.cases.filter { $0.profile == name }.compactMap(board.verdict)
-            guard !verdicts.isEmpty else { continue }
-            let environment = try DrillEnvironment(
-                settings: Settings.current.with(profile: name, provider: provider))
-            tables.append(try await DataTable.seen(in: environment, verdicts: verdicts))
+    /// The table of all data for each profile, unless it has drills of which none could run.
+    private func dataTables(of checkout: Checkout, _ plan: GameDayPlan, _ board: GameDayBoard) async throws
+        -> [DataTable]
+    {
+        let environments = try (profile.map { [$0] } ?? checkout.profileNames).map {
+            try DrillEnvironment(settings: Settings.current.with(profile: $0, provider: provider))
         }
-        return tables
+        // Built-in clusters come first, since the other labs are asked whether their jobs save those databases.
+        let clusters = environments.filter { $0.profile.manifest.base != nil }
+        var tables: [DataTable] = []
+        for environment in clusters + environments.filter({ $0.profile.manifest.base == nil }) {
+            let cases = plan.cases.filter { $0.profile == environment.profile.name }
+            let verdicts = cases.compactMap(board.verdict)
+            guard cases.isEmpty || !verdicts.isEmpty else { continue }
+            let databases =
+                environment.profile.manifest.base == nil ? tables.flatMap(\.databasesOfStandIn) : []
+            tables.append(try await DataTable.seen(in: environment, verdicts: verdicts, adding: databases))
+        }
+        return DataTable.joined(tables)
     }
 
     /// Runs another command of this program; returns false if its answer is no.
@@ -188,9 +199,10 @@ struct GameDayCommand: AsyncParsableCommand {
 
     /// Prints a summary by section and writes the report; returns whether every case and all backups passed.
     private func close(
-        _ board: GameDayBoard, _ plan: GameDayPlan, _ store: EvidenceStore, data: [DataTable], folder: URL
+        _ board: GameDayBoard, _ plan: GameDayPlan, _ store: EvidenceStore, data: [DataTable],
+        undrilled: [UndrilledSection], folder: URL
     ) throws -> Bool {
-        let closing = GameDayClosing(plan, board, data: data)
+        let closing = GameDayClosing(plan, board, data: data, undrilled: undrilled)
         print("\n" + Table.columns([GameDayClosing.heads] + closing.lines) + "\n")
         for table in data {
             if let text = table.text { print("The data of profile \(table.profile):\n\(text)\n") }
@@ -199,7 +211,8 @@ struct GameDayCommand: AsyncParsableCommand {
             throw DrillError("the game day has run no case", next: "fix the errors above")
         }
         let report = folder.appending(path: "report.html")
-        try RunReport(runs: board.runs, asked: plan.cases, in: store).html(data: data)
+        let alerts = undrilled.map { "Profile \($0.profile) has not drilled \"\($0.title)\": \($0.reason)." }
+        try RunReport(runs: board.runs, asked: plan.cases, in: store).html(data: data, alerts: alerts)
             .write(to: report, atomically: true, encoding: .utf8)
         print("report: \(report.path)")
         return closing.allPassed
