@@ -75,15 +75,12 @@ struct ChangeRun: Sendable {
     private static func prepareLab(of base: DrillEnvironment, toJudge project: DrillEnvironment) async throws
         -> DrillFixture
     {
-        // The commit is read before the build, so that a new commit during the build is noticed.
-        let commit = await Commit(of: project.checkout)
         var fixture = try await Reporter.shared.showingPreparation(
             of: "the base", logged: BuildLog(in: base.cache).path
         ) {
             try await base.prepare()
         }
         fixture.subject = project
-        fixture.preparedAt = commit
         return fixture
     }
 
@@ -167,11 +164,6 @@ struct ChangeRun: Sendable {
         let changedLab = try change.changedSystem(in: checks.system.sandbox)
         func run(_ phases: any Phase...) async throws { try await runner.run(phases, on: changedLab) }
         try await run(ApplyChange(change: change, timings: fixture.subject.timings, steps: steps))
-        // A clone's files are read only now. If it was edited meanwhile, the lab did not get the commit that the run names.
-        let clones = fixture.subject.profile.profileFiles.clones
-        if clones.contains(where: { $0.content == ProfileFiles.Clone.edited }) {
-            await checks.amend { $0.dirty = true }
-        }
 
         if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
         let base = try await pendingBase.cancellableValue

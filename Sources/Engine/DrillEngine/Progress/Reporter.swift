@@ -75,13 +75,13 @@ package final class Reporter: Sendable {
 
     /// Prints an error or an instruction, even if the user has chosen the level `quiet`.
     package func tell(_ line: String) {
-        let line = line.withoutSecrets.withoutControls
+        let line = Snapshot.original(of: line).withoutSecrets.withoutControls
         state.withLock { state in Self.show(["\(state.program): \(line)"], in: &state) }
     }
 
     /// Reports a progress message, as part of the current task's case if there is one.
     package func say(_ line: String) {
-        let line = line.withoutSecrets.withoutControls
+        let line = Snapshot.original(of: line).withoutSecrets.withoutControls
         state.withLock { state in
             guard state.level != .quiet else { return }
             if let id = Self.currentCase, let lineWithTitle = state.board.note(line, of: id, at: .now) {

@@ -22,8 +22,6 @@ package struct DrillFixture: Sendable {
     /// The healthy lab that every case begins with.
     @Indirect package private(set) var checkpoint: Checkpoint
 
-    /// The project's commit when the profile's files were read; nil if that is not known.
-    package var preparedAt: Commit?
     /// The project that the evidence describes.
     ///
     /// This is usually the same as `environment`. When a change is applied, `subject` is the project with the change,

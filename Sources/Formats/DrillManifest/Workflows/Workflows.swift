@@ -14,8 +14,9 @@ package struct Workflows {
 
     /// Finds the workflows among the files of a repository; `read` returns the text of a file.
     package init(among paths: [String], in repository: String, reading read: @escaping (String) -> String?) {
+        // Gitea also runs the workflows in subfolders.
         self.paths = paths.filter { path in
-            (path.hasSuffix(".yml") || path.hasSuffix(".yaml")) && Self.folders.contains(path.parent)
+            (path.hasSuffix(".yml") || path.hasSuffix(".yaml")) && Self.folders.contains(where: path.isInside)
         }.sorted()
         self.repository = repository
         self.read = read
@@ -24,7 +25,7 @@ package struct Workflows {
     /// Finds the workflows of a working tree.
     package init(in repository: String) {
         let paths = Self.folders.flatMap { folder in
-            let names = try? FileManager.default.contentsOfDirectory(atPath: "\(repository)/\(folder)")
+            let names = try? FileManager.default.subpathsOfDirectory(atPath: "\(repository)/\(folder)")
             return (names ?? []).map { "\(folder)/\($0)" }
         }
         self.init(among: paths, in: repository) { try? TextFile("\(repository)/\($0)").text() }
@@ -91,7 +92,7 @@ package struct Workflows {
     private func calledFiles(of step: YAMLMapping) -> [String] {
         guard let target = try? step["uses"]?.string(), target.hasPrefix("./") else { return [] }
         let path = String(target.dropFirst(2))
-        return Self.folders.contains(path.parent) ? [path] : ["\(path)/action.yml", "\(path)/action.yaml"]
+        return paths.contains(path) ? [path] : ["\(path)/action.yml", "\(path)/action.yaml"]
     }
 }
 

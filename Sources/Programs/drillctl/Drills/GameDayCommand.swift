@@ -27,8 +27,8 @@ struct GameDayCommand: AsyncParsableCommand {
             skips the cases that already passed or failed. It starts over, and says so, if the commit, the \
             harness, a runbook, a profile's files or the map changed, or if three days have passed.
 
-            Exits 0 when every case passed. Exits 1 when a case did not pass, a section has neither a drill nor a valid waiver, the backups have a gap, the \
-            evidence has a secret or a broken chain, or one of the inputs above changed during the run. \
+            Exits 0 when every case passed. Exits 1 when a case did not pass, a section has neither a drill nor a valid waiver, the backups have a gap, or the \
+            evidence has a secret or a broken chain. \
             Exits 2 when the game day could not run.
 
             Examples:
@@ -73,7 +73,7 @@ struct GameDayCommand: AsyncParsableCommand {
     }
 
     private func hold(in store: EvidenceStore, filling metrics: inout GameDayMetrics) async throws {
-        let checkout = try Checkout()
+        let checkout = try Checkout.forRun()
         if await Commit(of: checkout).dirty {
             tell("uncommitted changes: the gate will ignore this game day unless you commit first")
         }
@@ -95,7 +95,7 @@ struct GameDayCommand: AsyncParsableCommand {
             plan, of: profiles, on: Providers.all, in: store, say: DrillEnvironment.announce
         ) {
             selection, settings in
-            let runner = try Runner(selection, in: DrillEnvironment(settings: settings))
+            let runner = try Runner(selection, in: DrillEnvironment(settings: settings.forRun()))
             try await runner.check()
             return try await runner.drillAll()
         }
@@ -126,17 +126,13 @@ struct GameDayCommand: AsyncParsableCommand {
             },
             Result { try ask(["verify"]) },
         ]
-        let changed = await changed(since: ended.binding, in: checkout)
-        if !changed.isEmpty {
-            tell("changed during the game day, so run it again: \(changed.joined(separator: ", "))")
-        }
         print("to record the verdicts: drillctl map update, then commit RECOVERY_MAP.md")
         for case .failure(let error) in results { tell("\(error)") }
         let wereWell = results.compactMap { try? $0.get() }
         if wereWell.count < results.count { throw ExitStatus.couldNot }
         // Mark it as finished only now, so that the next start redoes a failed report or check without drilling again.
         try shelf.finish(ended)
-        if wereWell.contains(false) || !changed.isEmpty || ended.problems != nil { throw ExitStatus.no }
+        if wereWell.contains(false) || ended.problems != nil { throw ExitStatus.no }
     }
 
     /// Plans the game day from the map's rows: those of `--profile`, or else all.
@@ -158,7 +154,7 @@ struct GameDayCommand: AsyncParsableCommand {
         -> [DataTable]
     {
         let environments = try (profile.map { [$0] } ?? checkout.profileNames).map {
-            try DrillEnvironment(settings: Settings.current.with(profile: $0, provider: provider))
+            try DrillEnvironment(settings: Settings.current.with(profile: $0, provider: provider).forRun())
         }
         // Built-in clusters come first, since the other labs are asked whether their jobs save those databases.
         let clusters = environments.filter { $0.profile.manifest.base != nil }
@@ -182,18 +178,6 @@ struct GameDayCommand: AsyncParsableCommand {
             return true
         } catch let code as ExitCode where code == ExitStatus.no {
             return false
-        }
-    }
-
-    /// The inputs that have changed since the game day began; a checkout that cannot be read counts as changed.
-    private func changed(since binding: GameDayBinding, in checkout: Checkout) async -> [String] {
-        do {
-            let plan = try plan(of: checkout)
-            let profiles = try plan.profiles.map { try checkout.profile(named: $0) }
-            return try await GameDayBinding(of: checkout, plan: plan, profiles: profiles).differences(
-                from: binding)
-        } catch {
-            return ["\(error)"]
         }
     }
 
