@@ -17,9 +17,9 @@ WITHHELD = "; output is withheld, since it may quote the backup; next: git confi
 pytestmark = pytest.mark.lab(minutes=3)
 
 
-def dump(placed=None):
+def dump(placed=None, orders=2000):
     """What `pg_dump shop | gzip` writes, without its settings and comments."""
-    rows = "".join(f"{number}\t{MARKER}\t{placed or date.today()}\n" for number in range(2000))
+    rows = "".join(f"{number}\t{MARKER}\t{placed or date.today()}\n" for number in range(orders))
     table = "CREATE TABLE public.orders (number integer, customer text, placed date);\n"
     return gzip.compress(f"{table}COPY public.orders (number, customer, placed) FROM stdin;\n{rows}\\.\n".encode())
 
@@ -60,6 +60,7 @@ def test_a_good_dump_passes_and_is_named(project):
     assert [step["exit"] for step in case["steps"]] == [0, 0]
     (backup,) = case["backups"]
     assert backup.pop("ageSeconds") == pytest.approx(3 * 3600, abs=1200)
+    assert backup.pop("counts") == {"db: database shop": 2000}
     digest = hashlib.sha256(content).hexdigest()
     assert backup == {"name": "shop.sql.gz", "file": "postgres/shop-1.sql.gz", "bytes": len(content), "sha256": digest}
 
@@ -69,6 +70,13 @@ def test_a_broken_dump_fails_at_its_line(project, length):
     case = restore(project, dump()[:length])
     assert case.said.startswith("failed: RECOVERY.md:9: the step failed with exit status ")
     assert case.said.endswith(WITHHELD) and case.logs == {}
+
+
+def test_a_dump_that_has_shrunk_by_half_fails_each_time(project):
+    assert restore(project, dump())["result"] == "passed"
+    for _ in range(2):
+        said = restore(project, dump(orders=900)).said
+        assert said.startswith("failed: ") and "db: database shop has shrunk from 2000 to 900 rows" in said
 
 
 def test_an_old_dump_fails(project):
