@@ -77,7 +77,7 @@ down: ## stop and delete that lab
 
 test: build ## set up, build, and run the quick tests, which need no machine and no server
 	@Scripts/pytest
-	@Scripts/test.sh
+	@PATH=$$(Scripts/dev/quick-path.py) Scripts/test.sh
 
 slices: build ## run all other tests, with container machines and real servers; resumes if it was stopped, unless NEW=1
 	@$(if $(filter 1,$(NEW)),rm -f .build/slices.jsonl)

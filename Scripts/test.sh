@@ -17,7 +17,6 @@ slow=''
 if [ $# = 0 ]; then
     slow=$(awk '/^[a-z]/ { print $2 }' Tests/Labs/slow-suites/slow.txt | paste -sd '|') || exit 2
     set -- --skip "^(?:$slow)"
-    PATH=$(Scripts/dev/quick-path.py) || exit 2
 fi
 
 echo "test: the full output goes to $log"

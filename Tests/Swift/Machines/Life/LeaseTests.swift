@@ -85,7 +85,7 @@ import Testing
         let left = try Child([
             "bwrap", "--unshare-user", "--unshare-pid", "--ro-bind", "/usr", "/usr", "--symlink", "usr/bin",
             "/bin", "--symlink", "usr/lib", "/lib", "--symlink", "usr/lib64", "/lib64", "--bind", mounted,
-            "/sandbox", "--", "sh", "-c", "echo here; sleep 600; true",
+            "/sandbox", "--", "/bin/sh", "-c", "echo here; /bin/sleep 600; true",
         ])
         #expect(await left.line() == "here")
         #expect(!SandboxProcesses.living(in: runs, id: id).isEmpty)
