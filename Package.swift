@@ -199,7 +199,7 @@ let package = Package(
             "JobWatching", in: "Lab",
             [
                 "Basics", "Boundary", "DrillLab", "DrillManifest", "EmbeddedPython", "Evidence",
-                "FaultsAndProbes", "Findings", "Ledger", "Machines", "Provisioning", "Runbooks", "StrictYAML",
+                "FaultsAndProbes", "Ledger", "Machines", "Provisioning", "Runbooks", "StrictYAML",
                 "Surveys",
             ]),
         module(

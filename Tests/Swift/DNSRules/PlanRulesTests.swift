@@ -60,7 +60,7 @@ struct PlanRulesTests {
     func aProtectedResourceMayChangeButNotGo(actions: [String], passes: Bool) throws {
         #expect(try review("vault_mount.kv", actions, protecting: ["vault_mount"]).passes == passes)
         let other = try review("vault_policy.kv", actions, protecting: ["vault_mount"])
-        #expect(other.passes && other.unmatched == ["vault_mount"])
+        #expect(other.passes == !actions.contains("delete") && other.unmatched == ["vault_mount"])
     }
 
     @Test(arguments: [

@@ -78,9 +78,10 @@ struct SnapshotTests {
             \(Self.git) submodule --quiet add \(roles.path) roles
             """)
         try project.commit()
-        try project.shell("git worktree add --quiet --detach .git/second")
-        let (first, second) = (try snapshot(), try snapshot(of: "\(project.path)/.git/second"))
-        try project.shell("echo edited >roles/main.yml; git -C .git/second switch --quiet --detach HEAD~")
+        let worktree = "\(roles.path)/second"
+        try project.shell("git worktree add --quiet --detach \(worktree)")
+        let (first, second) = (try snapshot(), try snapshot(of: worktree))
+        try project.shell("echo edited >roles/main.yml; git -C \(worktree) switch --quiet --detach HEAD~")
         for copy in [first, second] {
             #expect(await Commit(of: copy) == Commit(of: first))
             #expect(await !Commit(of: copy).dirty)

@@ -72,7 +72,7 @@ struct StrictYAMLTests {
         ),
         ("a: 1\nlogin:\n\tuser: anna\n", "a.yml:3: a tab indents this line"),
         ("```yaml\na: 1\n```\n", "a.yml:1: this line is a fence of Markdown"),
-        ("a: 1\nb: \u{1B}\n", "a.yml:2: this is not valid YAML"),
+        ("a: 1\nb: \u{1B}\n", "a.yml:2: this line has a control character (U+001B)"),
     ])
     func whatAnEditorHidesIsNamed(text: String, start: String) {
         #expect(message { try YAMLNode(parsing: text, file: "a.yml") }?.hasPrefix(start) == true)
