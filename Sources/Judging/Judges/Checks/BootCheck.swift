@@ -58,12 +58,27 @@ struct BootCheck: Check {
     }
 
     private var failedBoot: FailedBoot? {
-        guard let stop = record.ending, stop.cause == .restart else { return nil }
+        guard var stop = record.ending, stop.cause == .restart else { return nil }
         let failedRun = record.survey?.plainRuns.first { $0.plan.restarts && $0.doubt != nil }
         // If some services were still starting when the run failed, the lab may only have been slow.
         let counts = judged.isChange && failedRun?.churn.boot.late.isEmpty == true
+        stop.explanation.facts += lostRights.prefix(3)
         return FailedBoot(
             stop: stop, failures: record.change?.failedAtBoot, withoutChange: counts ? failedRun : nil)
+    }
+
+    /// The rights that a change has taken away, which a client with an old connection misses only after a restart.
+    private var lostRights: [String] {
+        guard judged.isChange, let survey = record.survey, let after = survey.readings.first?.after else {
+            return []
+        }
+        let later = Dictionary(after.items.map { ($0.id, $0.states) }) { first, _ in first }
+        return survey.before.items.compactMap { old in
+            let lost = old.states.filter { later[old.id]?.contains($0) == false }.map(\.rawValue)
+            let rights = lost.filter { $0.hasPrefix("grants ") }
+            return rights.isEmpty
+                ? nil : "since the change, \(old.label) no longer \(rights.joined(separator: " or "))"
+        }
     }
 
     func report(in verdict: inout Verdict) {

@@ -33,3 +33,12 @@ cluster-policy-typo:
 cluster-failing-hook: {lab: cluster, change: failing-hook, result: failed, says: ["Job migrate"]}
 cluster-new-ca:
   {lab: cluster, change: new-ca, result: failed, begins: ["SSL certificate problem"]}
+
+# An old connection or an old setting hides each of the first two until a restart.
+cluster-connect-revoked:
+  {lab: cluster, change: connect-revoked, result: failed,
+   says: ["does not survive a boot", "database erp in container postgres no longer grants CONNECT to PUBLIC"]}
+cluster-sni-strict:
+  {lab: cluster, change: sni-strict, result: failed,
+   begins: ["a restart of tools/traefik with the edited ConfigMap tools/traefik"]}
+cluster-idle-timeout: {lab: cluster, change: idle-timeout, result: passed}
