@@ -32,11 +32,11 @@ struct CopyPlaceTests {
     }
 
     @Test(arguments: ["pi1", "pi2"])
-    func `another volume of Longhorn is no place for the copy of one`(machine: String) throws {
+    func `another volume of the same storage is no place for a copy`(machine: String) throws {
         #expect(try gap(ofDataIn: "erp/data", copiedTo: "/mnt/copies/a.tar", on: machine) == .inSameStorage)
     }
 
-    @Test func `Longhorn and a machine's own disk outlive each other`() throws {
+    @Test func `a replicated volume and a machine's own disk outlive each other`() throws {
         #expect(try gap(ofDataIn: "erp/data", copiedTo: "/srv/a.tar", on: "pi2") == nil)
         #expect(try gap(ofDataIn: nil, copiedTo: "/mnt/copies/a.tar", on: "pi1") == nil)
         #expect(try gap(ofDataIn: nil, copiedTo: "/srv/a.tar", on: "pi1") == .onSameMachine)
