@@ -41,6 +41,8 @@ def test_a_backup_must_leave_its_machine_as_often_as_the_loss_budget_says(new_pr
     manifest = "drills/sandbox/profile.yml"
     rows = (project.folder / "RECOVERY_MAP.md").read_text()
     (project.folder / "RECOVERY_MAP.md").write_text(re.sub(r"\| sandbox \|(?!.*Restore the books).*\n", "", rows))
+    with (project.folder / "RECOVERY.md").open("a") as runbook:
+        runbook.write("\n## Cron is down\n\n```sh\nssh office sudo systemctl start cron\n```\n")
     printed = project.drillctl("gameday")
     assert "gap: office: database books: no copy outlives its volume and its machine" in printed
     assert re.search("1 of 1 passed.*The backups +failed", printed, re.DOTALL)
