@@ -17,6 +17,7 @@ extension DataTable {
                         "\(row.data) is in the table of profile \(best.profile), as \(best.row.data).")
                 } else {
                     row.lossBudget = views.compactMap(\.row.lossBudget).min()
+                    row.isRestored = views.contains(where: \.row.isRestored)
                     rows.append(row)
                 }
             }

@@ -14,6 +14,7 @@ package struct DataTable: Sendable {
         case notScheduled
         /// Both are in seconds.
         case tooRare(pause: Double, allowed: Double)
+        case notRestored
 
         package var words: String {
             switch self {
@@ -25,6 +26,7 @@ package struct DataTable: Sendable {
             case .notScheduled: "no schedule is known for its copy"
             case .tooRare(let pause, let allowed):
                 "its copy can be \(pause.asPause) old, but only \(allowed.asPause) may be lost"
+            case .notRestored: "no drill restores what its job saves"
             }
         }
     }
@@ -41,6 +43,8 @@ package struct DataTable: Sendable {
         package var statedPause: Double?
         /// Whether it is on a machine of a built-in base, so that production has it on a machine of any name.
         package var isOnStandIn = false
+        /// Whether a drill restores this data, or other data of a job that saves it.
+        package var isRestored = true
         /// The manifest's reason for living with the gap.
         fileprivate(set) var acceptance: String?
 
@@ -59,7 +63,8 @@ package struct DataTable: Sendable {
         package var gap: Gap? {
             let day = 86_400.0
             let allowed = min(lossBudget ?? day, statedPause ?? .infinity)
-            return defect ?? pause.flatMap { $0 > allowed ? .tooRare(pause: $0, allowed: allowed) : nil }
+            guard defect == nil, let pause else { return defect }
+            return pause > allowed ? .tooRare(pause: pause, allowed: allowed) : isRestored ? nil : .notRestored
         }
 
         package var isOpenGap: Bool { gap != nil && acceptance == nil }

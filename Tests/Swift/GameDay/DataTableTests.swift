@@ -7,13 +7,14 @@ struct DataTableTests {
 
     private static func row(
         _ data: String = "db: database erp", _ gap: DataTable.Gap? = nil, every hours: Double? = nil,
-        budget: Double? = nil, isOnStandIn: Bool = false
+        budget: Double? = nil, isOnStandIn: Bool = false, isRestored: Bool = true
     ) -> DataTable.Row {
         var row = DataTable.Row(
             data: data, savedBy: "-", copyIsOn: "-", restoredIn: "-", gap: gap, pause: hours.map { $0 * hour }
         )
         row.lossBudget = budget.map { $0 * hour }
         row.isOnStandIn = isOnStandIn
+        row.isRestored = isRestored
         return row
     }
 
@@ -43,7 +44,7 @@ struct DataTableTests {
     @Test(arguments: [
         row("a: /srv", .notSaved), row("a: /srv", .notKnown), row("a: /srv", .savedInPart("/srv/[1]")),
         row("a: /srv", .onSameMachine), row("a: /srv", .inSameStorage), row("a: /srv", .notScheduled),
-        row(every: 48),
+        row(every: 48), row(every: 24, isRestored: false),
     ])
     func `the advised entry accepts its gap, and no entry without the gap does`(row: DataTable.Row) throws {
         let entry = try #require(table(row).footnotes.last?.firstMatch(of: /\{"(.*)": YOUR/)).1
@@ -87,6 +88,15 @@ struct DataTableTests {
     @Test func `the loss budget of one lab holds for the job of another`() {
         let unsaved = Self.row("pi1: database erp", .notSaved, budget: 1, isOnStandIn: true)
         #expect(gaps(unsaved, Self.row(every: 24)) == ["db: database erp"])
+    }
+
+    @Test func `a drill of any lab must restore what a job saves`() {
+        let saved = Self.row(every: 24, isRestored: false)
+        #expect(table(saved).footnotes[0] == "gap: db: database erp: no drill restores what its job saves")
+        #expect(table(Self.row("a: /srv", isRestored: false)).result == .passed, "the plays install it")
+        let erp = "pi1: database erp"
+        #expect(gaps(Self.row(erp, .notSaved, isOnStandIn: true), saved).isEmpty)
+        #expect(gaps(Self.row(erp, .notSaved, isOnStandIn: true, isRestored: false), saved) == [saved.data])
     }
 
     @Test func `a job for other data closes no gap`() {

@@ -17,14 +17,18 @@ extension DataCoverage {
         let production = profile.manifest.production
         var rows = [DataTable.Row]()
         var unused = [String]()
-        for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
-            if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
-            if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }
-            let restores = cases.compactMap { one in
+        func restores(of part: LabData.Part) -> [Restore] {
+            cases.compactMap { one in
                 Restore(
                     of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) }
                 )
             }
+        }
+        let triedJobs = Set(data.parts.filter { !restores(of: $0).isEmpty }.flatMap { savers(of: $0).jobs })
+        for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
+            if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
+            if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }
+            let restores = restores(of: part)
             // List an unused folder only as a remark: a job that reads it may just use a program or Compose file in it.
             if part.isUnused || data.isLeftOver(part),
                 restores.allSatisfy({ !$0.outline.targets.machines.isEmpty })
@@ -38,6 +42,7 @@ extension DataCoverage {
             var row = row(of: part, restores: restores, besides: foreign, statedPause: stated)
             row.lossBudget = restores.compactMap { $0.allowedLoss(by: map) }.min()
             row.statedPause = stated
+            row.isRestored = !restores.isEmpty || !triedJobs.isDisjoint(with: savers(of: part).jobs)
             row.isOnStandIn =
                 profile.manifest.base != nil
                 && profile.manifest.machines.contains { row.data.hasPrefix("\($0.name): ") }
