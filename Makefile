@@ -54,7 +54,7 @@ help: ## print this list
 	@printf '  make drill STALE=1             only those whose section has not passed since its last edit\n'
 	@printf '  make drill BAD_NIGHT=1         also found late, started over and struck twice\n'
 	@printf '  make drill TRACE=../trace.txt  record all sockets, and check that none outside a sandbox uses IP\n'
-	@printf '  make bench AGAINST=1.9.0       compare this checkout with that release; FILTER chooses first, charts or commits\n'
+	@printf '  make bench AGAINST=2.0.0       compare with that release; FILTER chooses first, charts, commits, play or cell\n'
 	@printf '  make drill KEEP=1              keep the lab at the step that failed\n'
 	@printf '  make drill CLUSTER_RECOVERY=path/to/your/CLUSTER_RECOVERY.md\n'
 

@@ -241,8 +241,8 @@ let package = Package(
         module(
             "Watch", in: "Features",
             [
-                "Boundary", "DrillEngine", "DrillManifest", "DrillRunner", "Evidence", "FaultsAndProbes",
-                "Provisioning", "Machines", "DrillLab", "Questions", "Runbooks", "Surveys",
+                "Apply", "Basics", "Boundary", "DrillEngine", "DrillManifest", "DrillRunner", "Evidence",
+                "FaultsAndProbes", "Provisioning", "Machines", "DrillLab", "Questions", "Runbooks", "Surveys",
             ]),
         module(
             "Forward", in: "Features",

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """bench-release.py RELEASE ROUNDS FILTER: times what an operator waits for, with a release and with this checkout.
 
-The two take turns. FILTER is a regular expression that chooses among `first`, `charts`, `image` and `commits`. Each
-row is printed as soon as it is measured. The release is built in .build/release-COMMIT. For `first`,
-.build/bench-first-COMMIT.log shows where the time went.
+The two take turns. FILTER is a regular expression that chooses among `first`, `charts`, `commits`, `play` and
+`cell`. Each row is printed as soon as it is measured. The release is built in .build/release-COMMIT. The files
+.build/bench-*.log show where the time went.
 """
 
 import os
@@ -20,13 +20,16 @@ from pathlib import Path
 from typing import NamedTuple
 
 TOP = Path(__file__).resolve().parents[2]
-# Each commit appends a text to a file: two migrations, a setting of nginx, and a new release of the app.
-COMMITS = [
-    ("migrations/002.sql", "create index on invoices (customer); -- {}\n"),
-    ("migrations/003.sql", "create index on invoices (customer, id); -- {}\n"),
-    ("files/site.conf", "client_max_body_size 20m; # {}\n"),
-    ("templates/app.py", "# {}\n"),
-]
+# The seconds that a person takes for an edit.
+PAUSE = 180
+# Each commit appends a text to a file of the shop, whose repository has its chart and its source.
+COMMITS = {
+    "chart": ("chart/templates/note.yaml", "{{apiVersion: v1, kind: ConfigMap, metadata: {{name: note-{}}}}}\n"),
+    "page": ("app/www/index.html", "<!-- {} -->\n"),
+    "migration": ("app/migrations/002.sql", "alter table orders add column if not exists note text; -- {}\n"),
+    "chart again": ("chart/templates/note.yaml", "---\n{{apiVersion: v1, kind: Secret, metadata: {{name: note-{}}}}}\n"),
+    "script": ("app/www/cgi-bin/orders", "# {}\n"),
+}
 CHARTS = ["ok-tag", "ok-config", "ok-route"]
 GIT = ["git", "-c", "user.name=bench", "-c", "user.email=bench@example.org"]
 
@@ -56,7 +59,7 @@ def program_of(commit: str) -> str:
     return str(folder / ".build/debug/drillctl")
 
 
-def timed_lines(command: list[str], folder: Path, **more: str) -> list[tuple[float, str]]:
+def timed_lines(command: list[str], folder: Path, status: int = 0, **more: str) -> list[tuple[float, str]]:
     """Runs a command as an operator would, and not as CI or make does. Returns each line with its second."""
     own = ("CI", "DRILL_PROFILE", "DRILLS_ONLY", "FILTER", "MAKEFLAGS", "MAKELEVEL")
     variables = {name: value for name, value in os.environ.items() if name not in own}
@@ -66,33 +69,19 @@ def timed_lines(command: list[str], folder: Path, **more: str) -> list[tuple[flo
         command, cwd=folder, env=variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
     ) as process:
         lines = [(time.monotonic() - began, line) for line in process.stdout or []]
-    if process.returncode != 0:
+    if process.returncode != status:
         printed = "".join(line for _, line in lines)
         sys.exit(f"{printed}bench: error: `{' '.join(command)}` exited with {process.returncode}")
     return lines
 
 
 def run(command: list[str], folder: Path, **more: str) -> str:
-    return "".join(line for _, line in timed_lines(command, folder, **more))
-
-
-def seconds_of(command: list[str], folder: Path, **more: str) -> float:
-    began = time.monotonic()
-    run(command, folder, **more)
-    return time.monotonic() - began
+    return "".join(line for _, line in timed_lines(command, folder, 0, **more))
 
 
 def commit_all(project: Path) -> None:
     run([*GIT, "add", "--all"], project)
     run([*GIT, "commit", "--quiet", "--message=Bench"], project)
-
-
-def stop_next_base(printed: str) -> None:
-    """The build for a further commit must not slow the next turn."""
-    for pid in re.findall(r"process (\d+) builds", printed):
-        subprocess.run(["kill", pid], stderr=subprocess.DEVNULL)
-        while Path(f"/proc/{pid}/cwd").exists():
-            time.sleep(0.2)
 
 
 def first_command(commit: str) -> list[float]:
@@ -107,43 +96,104 @@ def first_command(commit: str) -> list[float]:
     return [next(at for at, line in lines if re.match(r"VaultSeal / .*: passed", line)), lines[-1][0]]
 
 
-def seconds_of_change(name: str, project: str, commit: str) -> float:
-    program = program_of(commit)
-    helper = [sys.executable, "-B", str(TOP / f"Tests/Labs/verdicts/{project}_project.py"), name]
-    printed = run(helper, TOP, PYTHONPATH=str(TOP / "Tests/Labs/gitops"), DRILLCTL=program)
-    return seconds_of([program, "apply"], Path(printed.splitlines()[-1]), CI="true")
+def processor_seconds() -> float:
+    """Of the whole host, so that the work in the background counts."""
+    user, nice, system, _idle, _waiting, *interrupts = map(int, Path("/proc/stat").read_text().split()[1:8])
+    return (user + nice + system + sum(interrupts)) / os.sysconf("SC_CLK_TCK")
 
 
-def everyday_charts(commit: str) -> list[float]:
-    """Each change alone, after an `apply` that has put all that concerns the base into the cache."""
-    return [seconds_of_change(name, "charts", commit) for name in [CHARTS[-1], *CHARTS]][1:]
+class Operator:
+    """Edits one project, and applies each edit with one program."""
+
+    def __init__(self, commit: str) -> None:
+        self.program, self.folder = program_of(commit), TOP
+        self.began = processor_seconds()
+
+    def open(self, project: str, change: str) -> None:
+        """Makes a project of Tests/Labs/verdicts, with one of its changes."""
+        helper = [sys.executable, "-B", str(TOP / f"Tests/Labs/verdicts/{project}_project.py"), change]
+        printed = run(helper, TOP, PYTHONPATH=str(TOP / "Tests/Labs/gitops"), DRILLCTL=self.program)
+        self.folder = Path(printed.splitlines()[-1])
+
+    def append(self, path: str, text: str) -> None:
+        """A text with `{}` is new each time, so that no cache has seen it."""
+        with open(self.folder / path, "a") as file:
+            file.write(text.format(uuid.uuid4().hex))
+
+    def background(self) -> list[str]:
+        found = subprocess.run(["pgrep", "--full", f"^{self.program} supervise"], stdout=subprocess.PIPE, text=True)
+        return found.stdout.split()
+
+    def apply(self, status: int = 0) -> tuple[float, float]:
+        """Returns the seconds until the early answer, or else the verdict, and until the end of the command."""
+        # The pause changes nothing once the program has no process left.
+        end_of_pause = time.monotonic() + PAUSE
+        while self.background() and time.monotonic() < end_of_pause:
+            time.sleep(1)
+        began = time.monotonic()
+        lines = timed_lines([self.program, "apply"], self.folder, status, DRILL_SPARE="1")
+        whole = time.monotonic() - began
+        with open(TOP / ".build/bench-changes.log", "a") as log:
+            log.write("".join(f"{at:5.1f} s  {line}" for at, line in lines))
+        return next((at for at, line in lines if "this is no verdict yet" in line), whole), whole
+
+    def leave(self) -> float:
+        """Ends the work in the background, and returns the processor time of the turn."""
+        subprocess.run([self.program, "down"], cwd=self.folder, capture_output=True)
+        while self.background():
+            time.sleep(1)
+        return processor_seconds() - self.began
+
+    def warm_up(self) -> None:
+        """Fills the cache, as the operator's last change would have."""
+        self.apply()
+        self.began = processor_seconds()
 
 
-def new_image(commit: str) -> list[float]:
-    """A new tag in a chart, and a new page in an image; the first round fills the cache."""
-    changes = [("ok-tag", "charts"), ("ok-page", "releases")]
-    return [seconds_of_change(name, project, commit) for name, project in changes * 2][2:]
+def same_base(commit: str) -> list[float]:
+    operator, times = Operator(commit), []
+    operator.open("charts", "ok-label")
+    operator.warm_up()
+    for change in CHARTS:
+        operator.open("charts", change)
+        times.append(operator.apply())
+    early, whole = zip(*times, strict=True)
+    return [*whole, early[0], operator.leave()]
 
 
-def three_commits(commit: str) -> list[float]:
-    """As in a real history, they follow an earlier commit, and find in the cache what that one has left."""
-    program, seconds = program_of(commit), []
+def five_commits(commit: str) -> list[float]:
+    operator, seconds = Operator(commit), []
+    operator.open("releases", "ok-page")
+    operator.warm_up()
+    for path, text in COMMITS.values():
+        commit_all(operator.folder)
+        operator.append(path, text)
+        seconds.append(operator.apply()[1])
+    return [*seconds, sum(seconds), operator.leave()]
+
+
+def overwritten_cell(commit: str) -> list[float]:
+    operator = Operator(commit)
+    operator.open("releases", "ok-page")
+    operator.warm_up()
+    operator.open("releases", "ok-column")
+    harmless = operator.apply()[1]
+    operator.open("releases", "overwrites-cell")
+    return [harmless, operator.apply(status=1)[1], operator.leave()]
+
+
+def edited_play(commit: str) -> list[float]:
+    """A new release of the app of a small server, which its play restarts."""
+    operator = Operator(commit)
     with tempfile.TemporaryDirectory() as folder:
-        project = Path(shutil.copytree(TOP / "Tests/Labs/verdicts/office", f"{folder}/office"))
-        with open(project / "site.yml", "a") as play:
-            play.write(f"# {uuid.uuid4()}\n")
-        run([*GIT, "init", "--quiet"], project)
-        commit_all(project)
-        run([program, "checkpoint"], project)
-        for path, text in COMMITS:
-            with open(project / path, "a") as file:
-                file.write(text.format(uuid.uuid4()))
-            began = time.monotonic()
-            printed = run([program, "apply"], project)
-            seconds.append(time.monotonic() - began)
-            commit_all(project)
-        stop_next_base(printed)
-    return seconds[1:]
+        operator.folder = Path(shutil.copytree(TOP / "Tests/Labs/verdicts/office", f"{folder}/office"))
+        run([*GIT, "init", "--quiet"], operator.folder)
+        commit_all(operator.folder)
+        operator.append("templates/app.py", "# {}\n")
+        operator.warm_up()
+        commit_all(operator.folder)
+        operator.append("templates/app.py", "# {}\n")
+        return [operator.apply()[1], operator.leave()]
 
 
 class Measurement(NamedTuple):
@@ -153,9 +203,10 @@ class Measurement(NamedTuple):
 
 MEASUREMENTS = {
     "first": Measurement(["first verdict", "whole command"], first_command),
-    "charts": Measurement(CHARTS, everyday_charts),
-    "image": Measurement(["ok-tag", "ok-page"], new_image),
-    "commits": Measurement(["first commit", "second commit", "third commit"], three_commits),
+    "charts": Measurement([*CHARTS, f"first answer to {CHARTS[0]}", "processor"], same_base),
+    "commits": Measurement([*COMMITS, "all five", "processor"], five_commits),
+    "play": Measurement(["edited play", "processor"], edited_play),
+    "cell": Measurement(["harmless release", "overwritten cell", "processor"], overwritten_cell),
 }
 
 

@@ -38,8 +38,7 @@ struct ChangeRun: Sendable {
         let fixture = try await Self.prepareLab(of: base, toJudge: project)
         self.fixture = fixture
         let label = CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: project.say)
-        let mayReboot = change.rules.skipRestart == nil
-        study = BaseStudy(of: fixture, mayReboot: mayReboot, label: label)
+        study = BaseStudy(of: fixture, label: label)
     }
 
     /// Prepares to judge what the steps of a fidelity gate do to the lab of `fixture`.
@@ -53,8 +52,7 @@ struct ChangeRun: Sendable {
         jobs = LabJobs(of: change.before)
         restore = nil
         sections = [:]
-        study = BaseStudy(
-            of: fixture, mayReboot: change.rules.skipRestart == nil, label: label)
+        study = BaseStudy(of: fixture, label: label)
     }
 
     private static func restorePhase(for drillCase: DrillCase?, in base: DrillEnvironment) async throws
@@ -82,10 +80,6 @@ struct ChangeRun: Sendable {
         }
         fixture.subject = project
         return fixture
-    }
-
-    func hasRoom(forSandboxes count: Int) async -> Bool {
-        (try? await fixture.builder.hasRoom(for: count, of: fixture.checkpoint)) == true
     }
 
     /// Applies the change, or a variant of it, and writes the verdict.
@@ -122,8 +116,9 @@ struct ChangeRun: Sendable {
     /// Returns nil if a second sandbox can measure the base while the change is being applied.
     private func studyBaseFirstIfNeeded() async throws -> BaseMeasurements? {
         // Measuring in parallel saves time, but a restore before the change needs the measurements at once.
-        let canStudyMeanwhile = await hasRoom(forSandboxes: 2) && restore == nil
-        if canStudyMeanwhile { return nil }
+        if restore == nil, (try? await fixture.builder.hasRoom(for: 2, of: fixture.checkpoint)) == true {
+            return nil
+        }
         return try await studyBase(in: .queue)
     }
 
@@ -170,15 +165,17 @@ struct ChangeRun: Sendable {
         try await run(AddBaseMeasurements(base: base), SurveyChange(change: change))
         if await runner.record.hasFinalLoss { return try await run(ReadBack()) }
         try await run(ChoosePlan(mayBeFast: !needsAllChecks))
-        let planned = await PlannedChecks(runner.record.change?.plan ?? .full, of: change)
-        try await run(LogIn(change: change), TryWorkloads(change: change), planned.watch, ReadBack())
-        guard variant != .appliedTwice else { return }
-
         let answers = answersAfterRestore ?? base.specification
-        try await runner.run(planned.refresh, on: changedLab)
-        try await run(Ask(base: answers, isEarly: true), RunJobs(jobs: jobs))
-        try await runner.run(planned.restart, on: changedLab)
-        try await run(CheckAgain(change: change), Ask(base: answers), WatchRestartedPods(change: change))
+        let askEarly = Ask(base: answers, isEarly: true)
+        let planned = await PlannedChecks(
+            runner.record.change?.plan ?? .full, of: change, jobs: RunJobs(jobs: jobs), ask: askEarly)
+        try await run(LogIn(change: change), TryWorkloads(change: change))
+        guard variant != .appliedTwice else { return try await run(planned.watch, ReadBack()) }
+
+        try await run(askEarly, EarlyAnswer(open: planned.names), planned.watch, ReadBack())
+        try await runner.run(planned.jobsAndRestart, on: changedLab)
+        try await run(TryWorkloads(change: change, isAfterRestart: true), askEarly, planned.watchPods)
+        try await run(SurveyAgain(change: change), Ask(base: answers))
         guard await runner.record.change?.appliesNothing != true else { return }
         // The base would have to be visited after the restore, where that could delete what the change must keep.
         guard restore == nil else {

@@ -130,12 +130,8 @@ package struct Rehearsal: Sendable {
 
     /// Writes a verdict for each variant; `ChangeRun.play` has the order of the checks.
     ///
-    /// - Parameters:
-    ///   - tell: Gets what the lab will not be able to show, before it is started.
-    ///   - onSpareRoom: Is called if the host has room for a sandbox beside those of the change and of its base.
-    package func apply(in evidence: CurrentRun, tell: (String) -> Void, onSpareRoom: () async -> Void)
-        async throws -> Outcome
-    {
+    /// - Parameter tell: Gets what the lab will not be able to show, before it is started.
+    package func apply(in evidence: CurrentRun, tell: (String) -> Void) async throws -> Outcome {
         let lab = try base()
         let verdict: (Verdict.ChangeVariant?) async throws -> Verdict
         if let review {
@@ -146,8 +142,6 @@ package struct Rehearsal: Sendable {
             try await change.foresee(on: environment.provider, progress: progress).forEach(tell)
             var run = try await ChangeRun(change, of: environment, on: lab, after: firstCase(in: lab))
             run.needsAllChecks = needsAllChecks || variants != [nil]
-            // On a smaller host, other work would lengthen the outage that is judged.
-            if await run.hasRoom(forSandboxes: 3) { await onSpareRoom() }
             verdict = { try await run.verdict(on: $0, in: evidence) }
         }
         return try await Outcome.of(variants) { try await Outcome(of: verdict($0)) }
@@ -165,6 +159,11 @@ package struct Rehearsal: Sendable {
         }
         if let skipped = base.skipping(one) { throw DrillError("\(drill) / \(one.name): \(skipped.words)") }
         return one
+    }
+
+    /// The labs that the next change may need: the user tries again on this base, or merges what has not failed.
+    package func spares(after outcome: Outcome) -> [SpareLab] {
+        needsMachines ? [.base(commit: bases.commit)] + (outcome == .notPassed ? [] : [.nextBase]) : []
     }
 
     package func remove() { bases.remove() }

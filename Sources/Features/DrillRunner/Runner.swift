@@ -42,7 +42,7 @@ package struct Runner: Sendable {
     package init(
         _ selection: Selection, in environment: DrillEnvironment, as run: CurrentRun = CurrentRun(.verdicts)
     ) throws {
-        try environment.settings.checkSwitches(["KEEP"])
+        try environment.settings.checkSwitches(["KEEP", "DRILL_SPARE"])
         let chosen = try selection.choose(from: environment.profile, in: environment.checkout)
         self.init(chosen, in: environment, as: run)
     }

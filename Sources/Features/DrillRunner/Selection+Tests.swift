@@ -117,7 +117,7 @@ extension Profile {
 
 extension Settings {
     /// Throws an error if one of these on/off variables has a value other than 1, 0 or the empty text.
-    package func checkSwitches(_ names: [String] = ["STALE", "KEEP", "BAD_NIGHT"]) throws {
+    package func checkSwitches(_ names: [String] = ["STALE", "KEEP", "BAD_NIGHT", "DRILL_SPARE"]) throws {
         for name in names {
             guard let value = variables[name], !["", "0", "1"].contains(value) else { continue }
             throw DrillError("\(name)='\(value)' is neither 1 nor 0")

@@ -14,9 +14,11 @@ actor RunbookDrills {
     /// The version that edits are compared with: the runbook at the start, or the last one whose edited sections all passed.
     private var settled: Runbook?
     private var work: Task<Void, Never>?
-    private let spare = SpareSandbox()
+    private let spare = SpareSandbox(purpose: "ready for the next saved section")
     /// The profile for which to restore a spare sandbox, as soon as the standing lab is idle.
     private var wanted: Profile?
+    /// The profile of the last spare sandbox, which is replaced when it expires.
+    private var spared: Profile?
     private var labWasBusy = ContinuousClock.now
 
     init(settled: Runbook?, fixture: DrillFixture, report: @escaping @Sendable (WatchEvent) -> Void) {
@@ -55,7 +57,8 @@ actor RunbookDrills {
     /// That restore is cancelled when a save is applied to the lab.
     func tendSpare(isLabBusy: Bool) async {
         if isLabBusy { labWasBusy = .now }
-        if await spare.isReady { wanted = nil }
+        if await spare.isReady { spared = wanted.take() ?? spared }
+        if await spare.hasExpired { wanted = wanted ?? spared.take() }
         guard let profile = wanted else { return }
         guard !isLabBusy else { return await spare.discard() }
         guard await !spare.isThere, labWasBusy.duration(to: .now) > .seconds(3) else { return }

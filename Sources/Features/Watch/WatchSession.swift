@@ -4,7 +4,6 @@ import DrillLab
 import DrillManifest
 import DrillRunner
 import Evidence
-import FaultsAndProbes
 import Foundation
 import Machines
 import Provisioning
@@ -16,7 +15,7 @@ package final class WatchSession {
     private let report: @Sendable (WatchEvent) -> Void
     private let queue: SaveQueue
     private let drills: RunbookDrills
-    private let outdatedPods = OutdatedPods()
+    private let renewal = PodRenewal()
     private let losses = LossWatch()
     private var watcher: FileWatcher
     private var sandbox: Sandbox
@@ -127,7 +126,7 @@ package final class WatchSession {
 
     private var lab: WatchTarget {
         WatchTarget(
-            sandbox: sandbox, profile: profile, fixture: fixture, outdatedPods: outdatedPods, losses: losses)
+            sandbox: sandbox, profile: profile, fixture: fixture, renewal: renewal, losses: losses)
     }
 
     private func take(_ save: FileWatcher.Save) async {

@@ -1,3 +1,4 @@
+import Basics
 import DrillEngine
 import DrillLab
 import DrillManifest
@@ -12,7 +13,7 @@ final class WatchTarget: ChangeTarget {
     let sandbox: Sandbox
     let profile: Profile
     let fixture: DrillFixture
-    private let outdatedPods: OutdatedPods
+    private let renewal: PodRenewal
     private let losses: LossWatch
     private let notes = Mutex<[String]>([])
 
@@ -20,13 +21,12 @@ final class WatchTarget: ChangeTarget {
     private static let quietFor = Duration.seconds(10)
 
     init(
-        sandbox: Sandbox, profile: Profile, fixture: DrillFixture, outdatedPods: OutdatedPods,
-        losses: LossWatch
+        sandbox: Sandbox, profile: Profile, fixture: DrillFixture, renewal: PodRenewal, losses: LossWatch
     ) {
         self.sandbox = sandbox
         self.profile = profile
         self.fixture = fixture
-        self.outdatedPods = outdatedPods
+        self.renewal = renewal
         self.losses = losses
     }
 
@@ -50,9 +50,9 @@ final class WatchTarget: ChangeTarget {
         if profile.gitOps != nil, files.contains(profile.manifestFile) {
             try await profile.openDownloads(in: sandbox)
         }
-        async let oldSettings = outdatedPods.find(in: profile.testbed(in: sandbox))
+        async let oldSettings: Void = renewal.beginSave(in: profile.testbed(in: sandbox))
         await losses.beginSave(of: profile, in: sandbox)
-        _ = try await oldSettings
+        try await oldSettings
         try await redactingErrors {
             let built = try await profile.withImages(from: fixture.environment.cache, progress: progress)
             try await rollout(files, in: built).apply(in: sandbox, progress: progress)
@@ -61,20 +61,27 @@ final class WatchTarget: ChangeTarget {
 
     func becomesHealthy(after files: Set<String>, within timeout: Duration) async throws {
         try await redactingErrors {
-            if let gitOps = profile.gitOps {
-                try await follow(gitOps, grace: timeout)
-                let progress = BringUp(timings: fixture.environment.timings, say: fixture.environment.say)
-                try await profile.provisionOnce(in: sandbox, progress: progress)
-            }
-            // An edit of the manifest may have changed any probe, so check all of them.
-            if files.contains(profile.manifestFile), profile.gitOps == nil {
-                _ = try await profile.system(in: sandbox).becomesHealthy(within: timeout)
-            } else {
-                _ = try await rollout(files).becomesHealthy(in: sandbox, within: timeout)
-            }
+            notes.withLock { $0 = [] }
+            try await checkHealth(after: files, within: timeout)
+            // Only now are the edited settings sure to be in the cluster.
+            let renewed = try await renewal.renew(in: profile.testbed(in: sandbox), within: timeout)
+            if renewed.hasReplaced { try await checkHealth(after: files, within: timeout) }
+            notes.withLock { $0 = ($0 + renewed.notes).distinct }
         }
-        let outdated = try await outdatedPods.find(in: profile.testbed(in: sandbox))
-        notes.withLock { $0 += outdated }
+    }
+
+    private func checkHealth(after files: Set<String>, within timeout: Duration) async throws {
+        if let gitOps = profile.gitOps {
+            try await follow(gitOps, grace: timeout)
+            let progress = BringUp(timings: fixture.environment.timings, say: fixture.environment.say)
+            try await profile.provisionOnce(in: sandbox, progress: progress)
+        }
+        // An edit of the manifest may have changed any probe, so check all of them.
+        if files.contains(profile.manifestFile), profile.gitOps == nil {
+            _ = try await profile.system(in: sandbox).becomesHealthy(within: timeout)
+        } else {
+            _ = try await rollout(files).becomesHealthy(in: sandbox, within: timeout)
+        }
     }
 
     func logs(for files: Set<String>) async -> String? {
@@ -97,7 +104,7 @@ final class WatchTarget: ChangeTarget {
             }
             let found = try await losses.judge(profile, in: sandbox, version: findings.version)
             let remarks = findings.notes + found.notes
-            if found.losses.isEmpty { return notes.withLock { $0 = remarks } }
+            if found.losses.isEmpty { return notes.withLock { $0 += remarks } }
             guard .now < deadline else { throw DrillError((found.losses + remarks).joined(separator: "\n")) }
             // The user may still put it right by hand.
             try await Task.sleep(for: SaveQueue.slowCheck)

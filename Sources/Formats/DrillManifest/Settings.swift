@@ -25,6 +25,8 @@ package struct Settings: Sendable {
     package var recordings: String?
     /// Whether this process runs in CI, where nobody can look at machines that are kept.
     package let isCI: Bool
+    /// Whether a command takes a spare lab, and leaves one running for the next command.
+    package var usesSpares: Bool
     /// Whether a terminal may be coloured (no-color.org).
     package let allowsColor: Bool
 
@@ -49,6 +51,7 @@ package struct Settings: Sendable {
         runbook = value("CLUSTER_RECOVERY")
         holdsFailedLabs = value("KEEP") == "1"
         isCI = !["0", "false"].contains(value("CI")?.lowercased() ?? "0")
+        usesSpares = value("DRILL_SPARE").map { $0 == "1" } ?? (!isCI && Self.hasTerminal)
         allowsColor = value("NO_COLOR") == nil
         filter = value("FILTER")
         cases = value("CASES")
@@ -58,6 +61,9 @@ package struct Settings: Sendable {
         progressFile = value("DRILL_PROGRESS")
         runNote = value("DRILL_RUN_NOTE")
     }
+
+    /// Whether a terminal has started this process, even if its output goes into a pipe, as under `swift test`.
+    private static let hasTerminal = FileHandle(forWritingAtPath: "/dev/tty") != nil
 
     /// These settings, overridden by the options `--profile` and `--provider`.
     package func with(profile: String?, provider: String?) -> Settings {

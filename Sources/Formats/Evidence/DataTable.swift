@@ -64,7 +64,8 @@ package struct DataTable: Sendable {
             let day = 86_400.0
             let allowed = min(lossBudget ?? day, statedPause ?? .infinity)
             guard defect == nil, let pause else { return defect }
-            return pause > allowed ? .tooRare(pause: pause, allowed: allowed) : isRestored ? nil : .notRestored
+            return pause > allowed
+                ? .tooRare(pause: pause, allowed: allowed) : isRestored ? nil : .notRestored
         }
 
         package var isOpenGap: Bool { gap != nil && acceptance == nil }

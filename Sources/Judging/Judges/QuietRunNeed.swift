@@ -134,10 +134,9 @@ private struct ComparedReading {
 
     /// One run can miss something that changes only now and then, so two runs with the same plan are needed.
     ///
-    /// For a change, a person is waiting for the verdict. So one run is enough there, if it is not from the cache.
+    /// For a change, a person is waiting for the verdict. So one run is enough there, if it is fresh.
     private func areEnough(_ runs: [QuietRun]) -> Bool {
         let isChange = record.change != nil
-        let hasUncachedRun = runs.contains { $0.isFresh == true }
-        return runs.count >= 2 || (isChange && hasUncachedRun)
+        return runs.count >= 2 || (isChange && runs.contains { $0.isFresh == true })
     }
 }

@@ -76,6 +76,7 @@ enum TestFront {
         var status = Runner.Status.nothingRan
         do { status = try runner.conclude(expectsAll: isByMake) } catch { Reporter.shared.tell("\(error)") }
         _ = fflush(nil)
+        if status != .nothingRan { try? runner.environment.leaveSpares([.ofDrills]) }
         Snapshot.remove()
         if status != .passed { _exit(status.rawValue) }
     }

@@ -97,11 +97,7 @@ actor ContainerMachine: SharedKernelMachine {
 
     private func boot(until unit: String, deadline: Duration) async throws {
         try await launch()
-        rebooter = Task {
-            while await process?.waitForExit() == Self.reboot, !Task.isCancelled {
-                do { try await launch() } catch { process = nil }
-            }
-        }
+        keepRebooting()
         do {
             try await Stages.measure(.agent) {
                 try await eventually(
@@ -172,10 +168,29 @@ actor ContainerMachine: SharedKernelMachine {
             + scripts.machine(verb, String(decoding: JSONEncoder().encode(boot), as: UTF8.self))
     }
 
+    private func keepRebooting() {
+        rebooter = Task {
+            while await process?.waitForExit() == Self.reboot, !Task.isCancelled {
+                do { try await launch() } catch { process = nil }
+            }
+        }
+    }
+
     private func stopRebooting() async {
         rebooter?.cancel()
         await rebooter?.value
         rebooter = nil
+    }
+
+    func lend() async throws -> SandboxLoan.Machine {
+        await stopRebooting()
+        guard let process = process.take(), process.exit == nil else { throw MachineError.isOff(name) }
+        return SandboxLoan.Machine(boot: process.lend(), cgroup: cgroup.path)
+    }
+
+    func adopt(_ boot: NamespaceProcess) {
+        process = boot
+        keepRebooting()
     }
 
     // MARK: Pausing, and the network cable

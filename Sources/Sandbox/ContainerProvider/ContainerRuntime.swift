@@ -74,6 +74,14 @@ struct ContainerRuntime: Runtime {
         return machine
     }
 
+    func borrow(_ spec: MachineSpec, at site: Site, by loan: SandboxLoan.Machine) async -> any Machine {
+        let machine = ContainerMachine(
+            spec: spec, site: site, layers: image, cgroup: ControlGroup(path: loan.cgroup),
+            isLimited: enforcesLimits)
+        await machine.adopt(NamespaceProcess(borrowing: loan.boot))
+        return machine
+    }
+
     func freeze(
         _ machines: [any Machine], as strength: CheckpointStrength, into folder: String, at site: Site
     ) async throws {

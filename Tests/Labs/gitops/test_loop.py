@@ -103,12 +103,14 @@ def test_pruning_is_named(project, watch):
     watch.until("shortener: pruned ConfigMap page-", 5)
 
 
-def test_a_pod_that_keeps_its_old_settings_is_named(project, watch):
+def test_a_pod_with_edited_settings_is_replaced(project, watch):
     project.edit("../tools/pgbouncer/pgbouncer.yaml", "[pgbouncer]\n", "[pgbouncer]\n    max_client_conn = 90\n")
     assert "healthy in" in watch.result()
-    watch.until(r"pod \S+/pgbouncer-\S+ has started with the old ConfigMap pgbouncer", 5)
-    project.edit("../tools/pgbouncer/pgbouncer.yaml", "    max_client_conn = 90\n", "")
-    assert "healthy in" in watch.result()
+    watch.until(r"replaced the pods of \S+/pgbouncer", 5)
+    project.edit("../tools/pgbouncer/pgbouncer.yaml", "max_client_conn = 90", "max_client_conn = many")
+    assert "UNHEALTHY" in watch.result()
+    project.edit("../tools/pgbouncer/pgbouncer.yaml", "    max_client_conn = many\n", "")
+    watch.until("healthy (in|again)", 180)
 
 
 def test_an_unlisted_registry_is_named_and_then_pulled_from(project, watch):

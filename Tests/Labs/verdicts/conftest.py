@@ -47,7 +47,7 @@ def host():
                 subprocess.run(["cp", "-al", "--parents", image.relative_to(usual), cache], cwd=usual, check=True)
         # In CI no failed build is kept.
         variables = {name: value for name, value in os.environ.items() if name != "CI" and "DRILL_" not in name}
-        variables |= {"DRILL_CACHE": cache, "DRILL_RUNS": runs}
+        variables |= {"DRILL_CACHE": cache, "DRILL_RUNS": runs, "DRILL_SPARE": "0"}
         yield variables
         subprocess.run([os.environ["DRILLCTL"], "cache", "prune", "--all"], env=variables, check=True)
 

@@ -40,6 +40,7 @@ LABELS = "metadata: {labels: {app: shop}"
 
 CHANGES = {
     "deletes-orders": [DELETION],
+    "overwrites-cell": [migration("update orders set item = 'nothing' where id = 7;")],
     "with-annotation": [DELETION, (SHOP + "chart/templates/app.yaml", LABELS, LABELS + ', annotations: {build: "2"}')],
     "fails-on-old-rows": [migration("alter table orders add column if not exists price integer not null;")],
     "does-not-build": [(SHOP + "app/start", "exec httpd", "if then\nexec httpd")],

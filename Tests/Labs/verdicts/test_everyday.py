@@ -1,8 +1,6 @@
 """What only a lab shows of everyday commits. Tests/Swift/Judges/Recordings/everyday.yml has their verdicts."""
 
 import re
-import time
-import uuid
 from pathlib import Path
 
 import office_changes
@@ -12,30 +10,19 @@ from post_changes import CHANGES
 POST = Path(__file__).parent / "post"
 
 
-def wait_until_ended(pid):
-    deadline = time.monotonic() + 600
-    while Path(f"/proc/{pid}/cwd").exists():
-        assert time.monotonic() < deadline, f"process {pid} still builds"
-        time.sleep(0.5)
-
-
 @pytest.mark.lab(minutes=4)
-def test_a_new_package_passes_on_one_screen_and_the_next_base_is_ready(new_project):
+def test_a_new_package_passes_on_one_screen_and_a_note_restarts_nothing(new_project):
     project = new_project(POST)
     office_changes.make("new-package", project, CHANGES)
-    project.edit("site.yml", "- hosts", f"# {uuid.uuid4()}\n- hosts")
-    printed = project.drillctl("apply", CI="")
+    printed = project.drillctl("apply")
     assert "1 passed" in printed and "package tree" in printed and len(printed.partition("\n\n")[2].splitlines()) <= 30
 
     project.commit()
     office_changes.make("only-a-note", project, CHANGES)
-    # The build may have ended before the verdict.
-    for pid in re.findall(r"process (\d+) builds", printed):
-        wait_until_ended(pid)
     command = project.start("apply", "--verbose")
     printed, _ = command.communicate()
     assert command.returncode == 3, printed
-    assert "run site.yml" not in printed and "restarting the machines" not in printed
+    assert "restarting the machines" not in printed
 
 
 @pytest.mark.lab(minutes=5)

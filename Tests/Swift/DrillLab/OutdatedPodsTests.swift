@@ -20,11 +20,12 @@ struct OutdatedPodsTests {
              {"metadata": {"name": "unused", "namespace": "db"}, "data": {"mode": "\(elsewhere)"}},
              {"metadata": {"name": "pooler", "namespace": "other"}, "data": {"mode": "\(elsewhere)"}}]
             """
-        return try await outdated.find(among: decoded(pods), using: ["ConfigMap": decoded(configMaps)])
+        return try await outdated.find(among: decoded(pods), using: ["ConfigMap": decoded(configMaps)]).map(
+            \.words)
     }
 
     @Test func `a pod is named until it restarts, or the edit is taken back`() async throws {
-        let line = "pod db/pooler-1 has started with the old ConfigMap pooler; restart it to try your edit"
+        let line = "pod db/pooler-1 has started with the old ConfigMap pooler"
         #expect(try await lines(container: "1", mode: "old") == [])
         #expect(try await lines(container: "1", mode: "new") == [line])
         #expect(try await lines(container: "1", mode: "new") == [line])
@@ -42,12 +43,13 @@ struct OutdatedPodsTests {
                 [{"metadata": {"name": "mail", "namespace": "shop", "ownerReferences": [{"kind": "VaultStaticSecret"}]},
                   "data": {"password": "\(password)"}}]
                 """
-            return try await outdated.find(among: decoded(pods), using: ["Secret": decoded(secrets)])
+            return try await outdated.find(among: decoded(pods), using: ["Secret": decoded(secrets)]).map(
+                \.words)
         }
         #expect(try await lines(password: "old") == [])
         #expect(
             try await lines(password: "new") == [
-                "pod shop/shop-1 has started with the old Secret mail; restart it to try your edit"
+                "pod shop/shop-1 has started with the old Secret mail"
             ])
     }
 

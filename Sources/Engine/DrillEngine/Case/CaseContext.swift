@@ -114,6 +114,11 @@ package struct CaseContext: Sendable {
         label.say("\(label.title): \(evidence.journal.redact(line))")
     }
 
+    /// Prints lines that stay on the screen, unless the user wants only the result.
+    package func announce(_ lines: [String]) {
+        Reporter.shared.announce(lines.map { "\(label.title): \(evidence.journal.redact($0))" })
+    }
+
     /// Prints a line of progress; with `--verbose`, it also prints `seen`, which is what a check has observed.
     package func say(_ line: String, seen: String) {
         say(line)

@@ -31,18 +31,25 @@ package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendab
         _ question: Question, to lab: SandboxRoll.Entry, within timeout: Duration,
         until isLast: @escaping @Sendable (Answer) -> Bool = { _ in true }
     ) async throws -> Answer {
+        try await send(question, in: lab.folder, to: lab.record?.owner, within: timeout, until: isLast)
+    }
+
+    static func send(
+        _ question: Question, in folder: String, to owner: ProcessIdentity?, within timeout: Duration,
+        until isLast: @escaping @Sendable (Answer) -> Bool = { _ in true }
+    ) async throws -> Answer {
         guard let asker = ProcessIdentity.current else {
             throw DrillError("cannot read the start time of this process", next: "mount /proc")
         }
-        let path = answers(to: asker, in: lab.folder)
+        let path = answers(to: asker, in: folder)
         try HostFiles.write("", to: path)
         let answers = try FileHandle(forReadingFrom: URL(filePath: path))
-        try save(Stored(asker: asker, question: question), at: file(in: lab.folder))
+        try save(Stored(asker: asker, question: question), at: file(in: folder))
         let incompleteLine = Mutex(Data())
-        return try await eventually("\(lab.id) is ready", within: timeout) { () -> Answer? in
+        return try await eventually("the lab is ready", within: timeout) { () -> Answer? in
             // The owner may exit right after its last answer. So first check that it is alive, and then read the file.
             // In the other order, that answer could be missed.
-            let isOwnerAlive = lab.record?.owner.isAlive == true
+            let isOwnerAlive = owner?.isAlive == true
             let lines = try incompleteLine.withLock { buffer in
                 try readCompleteLines(from: answers, buffer: &buffer)
             }

@@ -1,4 +1,5 @@
 import Basics
+import Boundary
 import DrillLab
 import Evidence
 import Judges
@@ -18,6 +19,10 @@ struct WindUp: Phase {
         if record.mayQuoteBackup { try lab.evidence.withholdOutputOfLedger(isLogged: false) }
         await lab.host.complete(&record.host)
         for shortage in lab.system.sandbox.memoryShortages { record.draft.note("\(shortage).") }
+        // As when the keeper of a spare is killed. All checks then fail, and none says anything about the case.
+        if !lab.system.sandbox.namespace.isOpen, record.cutOff == nil {
+            record.ending = .unproven(.cutOff, "the sandbox was ended from outside")
+        }
         // The case may have created new secrets, which the logs must hide.
         lab.learnSecrets()
     }

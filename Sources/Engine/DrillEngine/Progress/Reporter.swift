@@ -26,7 +26,7 @@ package final class Reporter: Sendable {
     /// After this time without output, the reporter prints a reminder that the run is still going on.
     ///
     /// The reminder may be up to a second late, because the time is checked once a second.
-    static let longestSilence = Duration.seconds(65)
+    static let longestSilence = Duration.seconds(14)
 
     /// The id of the case that the current task belongs to; nil outside a case.
     @TaskLocal private static var currentCase: Int?
@@ -94,6 +94,12 @@ package final class Reporter: Sendable {
                 Self.show(["\(state.program): \(line)"], in: &state)
             }
         }
+    }
+
+    /// Prints lines that stay on the screen, except at the level `quiet`.
+    func announce(_ lines: [String]) {
+        let lines = lines.map { Snapshot.original(of: $0).withoutSecrets.withoutControls }
+        state.withLock { if $0.level != .quiet { Self.show(lines, in: &$0) } }
     }
 
     /// Prints the output of a step at the level `verbose`; the caller must remove the secrets first.

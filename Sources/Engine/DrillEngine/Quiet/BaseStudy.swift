@@ -1,3 +1,4 @@
+import DrillLab
 import Evidence
 import Foundation
 import Judges
@@ -19,8 +20,8 @@ package struct BaseStudy: Sendable {
 
     private let say: @Sendable (String) -> Void
 
-    package init(of fixture: DrillFixture, mayReboot: Bool, label: CaseLabel) {
-
+    package init(of fixture: DrillFixture, label: CaseLabel) {
+        let mayReboot = fixture.environment.profile.skipRestart == nil
         say = { label.say("\(label.title): \($0)") }
         lab = QuietRunMaker(fixture: fixture, title: label.title, startsJobs: true)
         quietRuns = QuietRuns(
@@ -28,7 +29,17 @@ package struct BaseStudy: Sendable {
     }
 
     /// Returns the base's quiet runs, its answers to clients' requests, and the data that its scheduled jobs save.
+    ///
+    /// If another process studies the same base, this waits for it, and then finds its results in the cache.
     package func result(in place: QuietRuns.Place) async throws -> BaseMeasurements {
+        try await lab.fixture.environment.runs.inTurn("study-\(quietRuns.keyOfLogins().digest.prefix(16))") {
+            say("waiting for the study of the base, which has begun in the background")
+        } _: {
+            try await measurements(in: place)
+        }
+    }
+
+    private func measurements(in place: QuietRuns.Place) async throws -> BaseMeasurements {
         var known = try await Measurements(
             quietRuns: quietRuns.cachedPlainRuns(), savedByJobs: lab.cachedSavedData(),
             answers: quietRuns.cachedSpecification())

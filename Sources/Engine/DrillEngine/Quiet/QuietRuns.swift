@@ -124,7 +124,7 @@ package struct QuietRuns: Sendable {
         var currentNeed = QuietRunNeed(of: record)
         while let need = currentNeed {
             // The cache may have a quiet run that this case has not used yet. That is faster than a new sandbox.
-            if let unusedPlan = need.next, let run = await cached(unusedPlan) {
+            if let unusedPlan = need.next, let run = try await prepared(unusedPlan, say: say) {
                 currentNeed = add(run, for: need, to: &record)
                 continue
             }
@@ -160,25 +160,29 @@ package struct QuietRuns: Sendable {
         var run = made
         let inputsAndResult = try key.digest.utf8 + JSONEncoder().encode(made)
         run.id = String(inputsAndResult.sha256.prefix(16))
+        run.ended = Date.now.timeIntervalSince1970
         let hadError = run.doubt != nil
         if !hadError {
             try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
         }
-        // Set this flag last, so that the copy in the cache does not have it. Only a newly made run is fresh.
         run.isFresh = true
         return run
     }
 
-    private func cached(_ plan: QuietRun.Plan) async -> QuietRun? {
-        try? await cache.data(kind: Self.kind, key: lab.key(of: plan)).map { data in
-            try JSONDecoder().decode(QuietRun.self, from: data)
-        }
+    /// - Parameter age: The run is fresh if it is younger. The default covers the life of a spare that has prepared it.
+    func cached(_ plan: QuietRun.Plan, freshFor age: Duration = SpareSandbox.lifetime * 2) async -> QuietRun?
+    {
+        let data = try? await cache.data(kind: Self.kind, key: lab.key(of: plan))
+        var run = data.flatMap { try? JSONDecoder().decode(QuietRun.self, from: $0) }
+        let seconds = run?.ended.map { Date.now.timeIntervalSince1970 - $0 }
+        run?.isFresh = seconds.map((0...age.seconds).contains)
+        return run
     }
 
     /// Makes a quiet run in a new sandbox, and passes the result of each stage to `goesOn`.
     ///
     /// The run stops when `goesOn` returns false, or after a stage that had an error.
-    private func make(_ plan: QuietRun.Plan, in place: Place, goesOn: (QuietRun) -> Bool) async throws {
+    func make(_ plan: QuietRun.Plan, in place: Place, goesOn: (QuietRun) -> Bool) async throws {
         var remainingStages = plan.stages[...]
         do {
             try await lab.run(plan, in: place) { made in

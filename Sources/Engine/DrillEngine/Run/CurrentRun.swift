@@ -88,12 +88,13 @@ package actor CurrentRun {
         // ignored here. `evidence(of:)` later tries again, and throws if it fails too.
         Task { [digests] in _ = try? await digests.value(fixture.digests) }
         do {
-            let spare = await fixture.spare?.take()
+            let spare = await fixture.takeSpare(for: label)
             let restored =
                 if let spare { spare.sandbox } else { try await fixture.restoreSandbox(for: label) }
             return try await restored.closing { sandbox in
                 if !sandbox.machines.isEmpty { label.say("\(label.title): checking the restored lab") }
-                var draft = try await draft(of: fixture, proving: sandbox)
+                var draft = try await draft(
+                    of: fixture, proving: sandbox, provedBy: spare?.reading?.isolation)
                 if let spare { draft.addDetails(of: spare, profile: fixture.environment.profile) }
                 // Earlier cases whose lab did not start are still waiting for their `unproven` verdicts. Write those
                 // now, because this lab has supplied the facts that the run's record needs.
@@ -112,11 +113,17 @@ package actor CurrentRun {
     ///
     /// The software versions and the lab's ``Baseline`` are read only once in a run, because all sandboxes of a run
     /// come from the same checkpoint.
-    package func draft(of fixture: DrillFixture, proving sandbox: Sandbox) async throws -> VerdictDraft {
+    ///
+    /// - Parameter proof: The isolation checks that this sandbox has had as a spare.
+    package func draft(
+        of fixture: DrillFixture, proving sandbox: Sandbox, provedBy proof: [BoundaryCheck]? = nil
+    )
+        async throws -> VerdictDraft
+    {
         let run = try await evidence(of: fixture)
         let profile = fixture.environment.profile
         let system = try profile.system(in: sandbox)
-        let inspection = Inspection(profile: profile, system: system)
+        let inspection = Inspection(profile: profile, system: system, knownIsolation: proof)
         var draft = VerdictDraft(run) { try profile.secrets(in: $0) }
         draft.quietRuns = fixture.quietRuns
         draft.mayDiffer = fixture.subject.mayDiffer
@@ -198,6 +205,13 @@ package actor CurrentRun {
 }
 
 extension DrillFixture {
+    fileprivate func takeSpare(for label: CaseLabel) async -> SpareSandbox.Taken? {
+        if let spare { return await spare.take() }
+        guard let taken = await keeper?.take(for: self) else { return nil }
+        label.say("\(label.title): taking the spare lab")
+        return taken
+    }
+
     fileprivate func restoreSandbox(for label: CaseLabel) async throws -> Sandbox {
         // A sandbox that has only the operator's side needs little CPU.
         let use: SandboxUse = builder.plan.machines.isEmpty ? .visit : .drill
@@ -216,10 +230,6 @@ extension VerdictDraft {
 
     fileprivate mutating func addDetails(of spare: SpareSandbox.Taken, profile: Profile) {
         if let reading = spare.reading, reading.isValid(for: profile) { earlyReading = reading }
-        if spare.age > .seconds(60) {
-            verdict.note(
-                "The lab had waited for \(spare.age.inWords), and its jobs may have run. `drillctl run` uses a fresh one."
-            )
-        }
+        verdict.sandbox.spareSeconds = spare.began.duration(to: .now).seconds.rounded()
     }
 }

@@ -86,10 +86,14 @@ package struct DrillEnvironment: Sendable {
         let progress = progress(loggingTo: log)
         do {
             let builder = try await builder(reportingTo: progress)
+            let mayTakeSpare = settings.usesSpares && !(provider is NoMachines)
+            let keeper = mayTakeSpare ? try await SpareKeeper.find(for: builder, in: runs) : nil
             try await requireFastKVMForLonghorn(tryingImageOf: builder)
             var checkpoint = try await builder.checkpoint()
             if savesDeployment { checkpoint = try await builder.deployed(on: checkpoint) }
-            return DrillFixture(environment: self, builder: builder, checkpoint: checkpoint)
+            var fixture = DrillFixture(environment: self, builder: builder, checkpoint: checkpoint)
+            fixture.keeper = keeper
+            return fixture
         } catch {
             log.add("error: \(String(describing: error))")
             throw error

@@ -27,8 +27,10 @@ package struct DrillFixture: Sendable {
     /// This is usually the same as `environment`. When a change is applied, `subject` is the project with the change,
     /// and `environment` is the project before the change.
     @Indirect package var subject: DrillEnvironment
-    /// Nil if no sandbox is prepared in advance.
+    /// Nil if this process prepares no sandbox in advance.
     package var spare: SpareSandbox?
+    /// The process that an earlier command has left to prepare one.
+    @Indirect var keeper: SpareKeeper?
     /// Whether the software versions are read from the machines even if the cache has them.
     package var observesAgain = false
     let plainQuietRuns = QuietRuns.Shared()

@@ -39,6 +39,8 @@ struct Inspection: Sendable {
 
     let profile: Profile
     let system: any RunningLab
+    /// The results of an earlier proof of the same sandbox.
+    var knownIsolation: [BoundaryCheck]?
     private var sandbox: Sandbox { system.sandbox }
 
     /// Checks that production cannot be reached from the sandbox, its machines or the operator's side.
@@ -46,14 +48,18 @@ struct Inspection: Sendable {
     /// - Parameter keep: Records the checks before they are judged, because a failed check is evidence too.
     /// - Throws: ``DrillError`` that names each failed check. No fault is injected then.
     func proveIsolation(keep: ([BoundaryCheck]) throws -> Void) async throws {
+        let checks = if let knownIsolation { knownIsolation } else { try await isolationChecks() }
+        try keep(checks)
+        try IsolationPolicy().admit(checks)
+    }
+
+    private func isolationChecks() async throws -> [BoundaryCheck] {
         async let machineChecks = sandbox.proveMachines()
         let proof = try await BoundaryProof.prove(
             sandbox.namespace, operator: system.operatorRoot(isDrilled: false), prod: profile.production())
-        let checks = try await (proof.checks + machineChecks).map { result in
+        return try await (proof.checks + machineChecks).map { result in
             BoundaryCheck(check: result.check, ok: result.ok, seen: result.seen, seconds: result.seconds)
         }
-        try keep(checks)
-        try IsolationPolicy().admit(checks)
     }
 
     /// Returns the software versions of a checkpoint, from the cache if possible.

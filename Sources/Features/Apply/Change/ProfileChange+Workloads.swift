@@ -21,28 +21,14 @@ extension ProfileChange {
     }
 
     package func workloads(in sandbox: Sandbox) async throws -> WorkloadReading {
-        let testbed = try before.testbed(in: sandbox)
-        for place in [String?.none] + sandbox.machines.keys.sorted() {
-            let printed = try await testbed.output(
-                of: ["python3", "-IS", "-"], on: place, input: Python.Components.workloads,
-                timeout: .seconds(60))
-            if var reading = try JSONDecoder().decode(WorkloadReading?.self, from: Data(printed.utf8)) {
-                reading.place = place
-                return reading
-            }
-        }
-        throw DrillError("neither the operator's side nor a machine has kubectl and a kubeconfig")
+        try await WorkloadReading(in: before.testbed(in: sandbox))
     }
 
     package func replacePods(of names: [String], in sandbox: Sandbox) async throws {
         let testbed = try before.testbed(in: sandbox)
-        let reading = try await workloads(in: sandbox)
-        let steps = reading.restarts.filter { names.contains($0.name) }.map(\.steps)
-        // All workloads begin before any is awaited.
-        for step in steps.compactMap(\.first) + steps.flatMap({ $0.dropFirst() }) {
-            try await testbed.output(
-                of: reading.kubectl + step, on: reading.place, timeout: after.manifest.settle)
-        }
+        let reading = try await WorkloadReading(in: testbed)
+        try await reading.replacePods(of: names, in: testbed, within: after.manifest.settle)
+        try await reading.awaitNewPods(of: names, in: testbed, within: after.manifest.settle)
     }
 
     package func objects(on place: String?, in sandbox: Sandbox) async throws -> ClusterObjects {

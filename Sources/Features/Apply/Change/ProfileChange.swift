@@ -151,9 +151,7 @@ package struct ProfileChange: Sendable {
     package var rules: RecoveryRules {
         var rules = RecoveryRules()
         rules.mayDiffer = mayDiffer
-        // A lab in which no drill may reboot is known not to survive that.
-        let reasons = before.cases.map(\.declared.skipRestart)
-        if !reasons.contains(nil) { rules.skipRestart = reasons.first ?? nil }
+        rules.skipRestart = before.skipRestart
         return rules
     }
 

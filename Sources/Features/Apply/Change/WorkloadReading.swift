@@ -1,4 +1,9 @@
+import Boundary
+import EmbeddedPython
+import Foundation
 import Judges
+import Machines
+package import Provisioning
 
 /// The workloads of a lab's cluster, as `Sources/Python/components/workloads.py` reads them.
 package struct WorkloadReading: Decodable, Sendable {
@@ -19,8 +24,8 @@ package struct WorkloadReading: Decodable, Sendable {
     }
 
     /// How the pods of a workload are replaced.
-    struct Restart: Decodable, Sendable {
-        let name: String
+    package struct Restart: Decodable, Sendable {
+        package let name: String
         /// The arguments of each `kubectl`; all but the first only wait.
         let steps: [[String]]
         /// The ConfigMaps and Secrets that its pods use, such as `ConfigMap tools/traefik`.
@@ -28,7 +33,7 @@ package struct WorkloadReading: Decodable, Sendable {
         /// The ids of the containers that can be replaced at any time, as those of a Deployment can.
         ///
         /// The pod of a StatefulSet may need a step of `afterBoot`, as Vault does.
-        let replaceable: [String]
+        package let replaceable: [String]
     }
 
     let workloads: [Workload]
@@ -42,9 +47,44 @@ package struct WorkloadReading: Decodable, Sendable {
     package var place: String?
 
     /// The workloads that use some of these settings, and still have one of the `old` containers.
-    func readers(of settings: [String], among old: Set<String>) -> [Restart] {
+    package func readers(of settings: [String], among old: Set<String>) -> [Restart] {
         restarts.filter {
             $0.reads.contains(where: settings.contains) && !old.isDisjoint(with: $0.replaceable)
         }
+    }
+}
+
+extension WorkloadReading {
+    package init(in testbed: Testbed) async throws {
+        for place in [String?.none] + testbed.sandbox.machines.keys.sorted() {
+            let printed = try await testbed.output(
+                of: ["python3", "-IS", "-"], on: place, input: Python.Components.workloads,
+                timeout: .seconds(60))
+            guard let reading = try JSONDecoder().decode(Self?.self, from: Data(printed.utf8)) else {
+                continue
+            }
+            self = reading
+            self.place = place
+            return
+        }
+        throw DrillError("neither the operator's side nor a machine has kubectl and a kubeconfig")
+    }
+
+    /// Begins to replace the pods of some workloads.
+    package func replacePods(of names: [String], in testbed: Testbed, within timeout: Duration) async throws {
+        for step in steps(of: names).compactMap(\.first) {
+            try await testbed.output(of: kubectl + step, on: place, timeout: timeout)
+        }
+    }
+
+    package func awaitNewPods(of names: [String], in testbed: Testbed, within timeout: Duration) async throws
+    {
+        for step in steps(of: names).flatMap({ $0.dropFirst() }) {
+            try await testbed.output(of: kubectl + step, on: place, timeout: timeout)
+        }
+    }
+
+    private func steps(of names: [String]) -> [[[String]]] {
+        restarts.filter { names.contains($0.name) }.map(\.steps)
     }
 }

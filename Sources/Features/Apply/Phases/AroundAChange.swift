@@ -138,7 +138,7 @@ struct RunJobs: Phase {
     let jobs: LabJobs
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard let surveyAfterChange = record.survey?.readings.first?.after else { return }
+        guard let surveyAfterChange = record.survey?.readings.last?.after else { return }
         try await record.doubtOnError(cause, "it is not known what the jobs save after the change") {
             record in
             var saved = try await lab.runJobs(jobs, surveyedAs: surveyAfterChange, &record)

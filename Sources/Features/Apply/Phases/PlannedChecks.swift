@@ -19,42 +19,54 @@ struct ChoosePlan: Phase {
 struct PlannedChecks {
     /// Watches the services that the change has started, while the clients still write.
     let watch: any Phase
-    /// Gives new settings to the programs that still have the old ones, before any question is asked.
-    let refresh: [any Phase]
-    /// Starts the changed lab again, after its jobs have run.
-    let restart: [any Phase]
+    /// Runs the jobs, and starts the changed lab again.
+    let jobsAndRestart: [any Phase]
+    /// Waits until each new pod has run for 30 s; all that can be done meanwhile comes before it.
+    let watchPods: any Phase
+    /// All of this in words.
+    let names: [String]
 
-    init(_ plan: CheckPlan, of change: ProfileChange) {
+    init(_ plan: CheckPlan, of change: ProfileChange, jobs: any Phase, ask: any Phase) {
         switch plan {
         case .full:
             watch = KeepRunning(change: change)
-            refresh = [RestartReaders(change: change)]
-            restart = [RebootAfterChange(change: change)]
-        case .fast(let apps):
-            // A new pod must run for 30 s. So it is watched late, when some of that time has passed.
-            watch = KeepRunning(change: change, scope: .allButPods)
-            refresh = []
-            restart = [
-                KeepRunning(change: change, scope: .pods),
-                ReplacePods(change: change, deployments: apps.deployments),
+            jobsAndRestart = [
+                RestartReaders(change: change), ForgetOldAnswers(), ask, jobs,
+                RebootAfterChange(change: change),
             ]
+            watchPods = WatchRestartedPods(change: change)
+            names = ["what keeps running", "the jobs", "a reboot"]
+        case .fast(let apps):
+            // One watch serves both the pods of the change and those that replace them.
+            watch = KeepRunning(change: change, scope: .allButPods)
+            jobsAndRestart = [ReplacePods(change: change, deployments: apps.deployments), jobs]
+            watchPods = KeepRunning(change: change, scope: .pods)
+            names = (apps.deployments.isEmpty ? [] : ["new pods"]) + ["the jobs"]
         }
     }
 }
 
-/// Repeats what the restart has outdated, or else what the jobs and the waiting may have.
-struct CheckAgain: Phase {
+/// Drops the first answers if a wait or a restart has come since, so that the lab is asked again.
+struct ForgetOldAnswers: Phase {
+    let cause = Verdict.Cause.answers
+    let explainsFailure = true
+
+    func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        if record.crashes.didWait || record.change?.lastRestart != nil || !record.holds {
+            record.answers = nil
+        }
+    }
+}
+
+/// Surveys the lab once more, if the jobs or a wait have come after the last survey.
+struct SurveyAgain: Phase {
     let cause = Verdict.Cause.survey
     let change: ProfileChange
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard record.survey?.readings.isEmpty == false else { return }
-        if record.hasRestarted {
-            // A container that the change itself has not replaced has only now read its new settings.
-            guard record.change?.workloads?.hasUntriedProbes == true else { return }
-            try await TryWorkloads(change: change, isAfterRestart: true).run(in: lab, &record)
-        } else if record.crashes.didWait || record.change?.savedAfter?.jobs.isEmpty == false {
-            try await Survey(settling: change.settling).run(in: lab, &record)
-        }
+        guard record.survey?.readings.isEmpty == false, record.rebooted == nil,
+            record.crashes.didWait || record.change?.savedAfter?.jobs.isEmpty == false
+        else { return }
+        try await Survey(settling: change.settling).run(in: lab, &record)
     }
 }

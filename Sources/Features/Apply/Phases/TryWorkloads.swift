@@ -33,6 +33,7 @@ struct TryWorkloads: Phase {
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard var workloads = record.change?.workloads else { return }
+        guard !isAfterRestart || record.hasRestarted && workloads.hasUntriedProbes == true else { return }
         try await record.doubtOnError(cause, "the changed workloads could not be tried") { record in
             let sandbox = lab.system.sandbox
             let began = lab.now

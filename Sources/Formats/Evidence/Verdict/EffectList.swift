@@ -164,3 +164,16 @@ struct EffectList {
         return counts.map { "\($0.count.counting($0.noun)) \($0.verb)" }.joined(separator: ", ")
     }
 }
+
+extension Verdict {
+    /// The effects of a change, and the checks that do not hold, while its other checks still run.
+    package var effectsSoFar: [String] {
+        let effects = change.map { EffectList(of: $0, within: EffectList.screen / 2).text } ?? []
+        let harms = (checks ?? []).filter { !$0.holds }.map {
+            "! \($0.name): \($0.seen.prefix { !$0.isNewline })"
+        }
+        let heading = harms.isEmpty ? "no harm so far" : "this may be harm"
+        return [heading + (effects.isEmpty && harms.isEmpty ? ", and no effect" : ":")]
+            + (harms + effects).map { "  \($0)" }
+    }
+}

@@ -85,6 +85,8 @@ extension Verdict {
         package var wallLowered: Bool?
         /// The hosts outside the sandbox that stayed reachable during drills, with wildcards; absent if there were none.
         package var reachableHosts: [String]?
+        /// How long the lab had run as a spare before the case; absent if it was started for the case.
+        package var spareSeconds: Double?
 
         /// Describes a sandbox; unknown values are `unknown`.
         package init(

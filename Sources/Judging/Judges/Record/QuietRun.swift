@@ -25,7 +25,7 @@ package struct QuietRun: Codable, Sendable {
         package var seconds = 0
 
         /// The simplest plan, which all cases of a lab share.
-        package static func plain(restarts: Bool) -> Plan { Plan(restarts: restarts) }
+        package static func plain(restarts: Bool, seconds: Int = 0) -> Plan { Plan(restarts: restarts, seconds: seconds) }
 
         package static let newPods = Plan(replacesPods: true)
 
@@ -79,8 +79,10 @@ package struct QuietRun: Codable, Sendable {
     package var lacksRequest = false
     /// The probes and systemd units that failed after this run's reboot; nil unless they made the run fail.
     package var failedAtBoot: Set<String>?
-    /// True if the run was newly made for this case, and was not taken from the cache of earlier quiet runs.
+    /// True if the run was made for this case or shortly before it, so that its lab has had about the same date.
     package var isFresh: Bool?
+    /// When the run ended, in seconds since 1970.
+    package var ended: Double?
     /// The digest of the run's inputs and observations.
     package var id = ""
 

@@ -148,8 +148,14 @@ package final class Profile: Sendable {
         Profile(copying: self, images: images, folderInClone: changed.folder)
     }
 
+    /// Why no drill may reboot its lab, which is so known not to survive that; nil if one may.
+    package var skipRestart: String? {
+        let reasons = cases.map(\.declared.skipRestart)
+        return reasons.contains(nil) ? nil : reasons.first ?? nil
+    }
+
     /// Whether a change is applied to its lab, so that its surveys read more.
-    var isBaseOfChange: Bool { folderInClone != nil }
+    package var isBaseOfChange: Bool { folderInClone != nil }
 
     /// The file of the runbook that is drilled.
     package var runbookPath: String { source.path }

@@ -22,16 +22,23 @@ package actor OutdatedPods {
         let status: Status
     }
 
+    package struct Pod: Sendable {
+        package let containers: [String]
+        /// The edited settings that it uses, such as `ConfigMap tools/traefik`.
+        package let edited: [String]
+        package let words: String
+    }
+
     /// By a pod's container ids, the hashes that its ConfigMaps and Secrets had when those containers were first seen.
     private var firstSeen: [[String]: [String: Int]] = [:]
 
     package init() {}
 
-    /// Returns a line for each outdated pod; call it before an edit too, to record the old settings.
+    /// Returns the outdated pods; call it before an edit too, to record the old settings.
     ///
     /// The result is empty without a cluster, or if the cluster does not answer, which the probes report.
     @discardableResult
-    package func find(in testbed: Testbed) async -> [String] {
+    package func find(in testbed: Testbed) async -> [Pod] {
         async let pods = testbed.list(Reader.self, at: "/api/v1/pods")
         async let configMaps = testbed.list(Settings.self, at: "/api/v1/configmaps")
         // Skip the Secrets in which Helm keeps its large history.
@@ -40,8 +47,11 @@ package actor OutdatedPods {
         return (try? await find(among: pods, using: ["ConfigMap": configMaps, "Secret": secrets])) ?? []
     }
 
-    func find(among pods: [Reader], using settings: [String: [Settings]]) -> [String] {
-        var lines: [String] = []
+    /// Takes the settings of the next look for those of a pod that is being replaced.
+    package func forget(_ pod: Pod) { firstSeen[pod.containers] = nil }
+
+    func find(among pods: [Reader], using settings: [String: [Settings]]) -> [Pod] {
+        var outdated: [Pod] = []
         for pod in pods where pod.status.phase == "Running" && pod.metadata.deletionTimestamp == nil {
             let containers = (pod.status.containerStatuses ?? []).compactMap(\.containerID)
             let now = Self.hashes(of: settings, in: pod.metadata.namespace)
@@ -49,11 +59,14 @@ package actor OutdatedPods {
             firstSeen[containers] = first
             let edited = pod.spec.names.filter { first[$0] != now[$0] }.sorted()
             guard !edited.isEmpty else { continue }
-            let name = "\(pod.metadata.namespace ?? "")/\(pod.metadata.name)"
-            lines.append(
-                "pod \(name) has started with the old \(edited.inWords); restart it to try your edit")
+            let namespace = pod.metadata.namespace ?? ""
+            outdated.append(
+                Pod(
+                    containers: containers, edited: edited.map { $0.replacing(" ", with: " \(namespace)/") },
+                    words: "pod \(namespace)/\(pod.metadata.name) has started with the old \(edited.inWords)")
+            )
         }
-        return lines
+        return outdated
     }
 
     /// Hashes a namespace's settings; an owned ConfigMap is a controller's state and is skipped, but an owned Secret is not.

@@ -102,7 +102,6 @@ package struct Downloads {
         let result: Result<Value, any Error>
         do { result = .success(try await work()) } catch { result = .failure(error) }
         await network.stop()
-        await network.resolver?.stop()
         let seen = await log(of: proxy, unknownNames: network.resolver?.unknownNames ?? [])
         return (try result.get(), seen.missed)
     }

@@ -14,7 +14,13 @@ package actor SandboxNetwork: SiteService {
     package private(set) var buckets: BucketServer?
     private var names: (downloads: [String], ingress: [String]) = ([], [])
 
-    init(at site: Site) { self.site = site }
+    init(at site: Site) {
+        self.site = site
+        names.ingress = saved([String].self, at: Self.fileOfIngresses(at: site)) ?? []
+    }
+
+    /// A process that borrows the sandbox finds their hosts in this file.
+    private static func fileOfIngresses(at site: Site) -> String { "\(site.folder)/ingresses.json" }
 
     /// Has the resolver answer for these download hosts too.
     func resolve(_ downloads: [String]) async throws {
@@ -25,6 +31,7 @@ package actor SandboxNetwork: SiteService {
     /// Makes the resolver point these hosts to the first machine, unless they already resolve to something else.
     func resolve(ingress hosts: [String]) async throws {
         names.ingress = hosts
+        try save(hosts, at: Self.fileOfIngresses(at: site))
         try await updateResolver()
     }
 
@@ -70,10 +77,10 @@ package actor SandboxNetwork: SiteService {
 
     package func stopProxy() async { await proxy.take()?.stop() }
 
-    /// Stops the proxy and the buckets; the resolver uses no file of the sandbox, and ends with the sandbox.
     func stop() async {
         await stopProxy()
         await buckets.take()?.stop()
+        await resolver?.stop()
     }
 }
 

@@ -24,8 +24,8 @@ struct ApplyCommand: AsyncParsableCommand {
 
             The gate counts the verdict if everything was committed, and the gate uses the same base.
 
-            The lab with your change is built in the background, so that it is ready as the base of your next \
-            change. That does not happen if the variable CI is set.
+            At a terminal, two spare labs then get ready in the background: this base, and the lab with your \
+            change as the next base. They end after 15 minutes, or with `drillctl down`. DRILL_SPARE=0 starts none.
 
             Exits 0 when the change passed, 1 when it did not, 2 when it could not be applied, and 3 when no \
             changed file can take effect in the lab.
@@ -76,7 +76,9 @@ struct ApplyCommand: AsyncParsableCommand {
         rehearsal = try await rehearsal.buildingImages()
         rehearsal.firstDrill = after
         if badNight { rehearsal.variants += Verdict.ChangeVariant.allCases }
-        switch try await rehearsal.run(buildingNextBase: !environment.settings.isCI) {
+        let outcome = try await rehearsal.run()
+        environment.leaveSpares(rehearsal.spares(after: outcome))
+        switch outcome {
         case .passed: return
         case .nothingToApply: throw ExitStatus.nothingToApply
         case .notPassed, .notApplied: throw ExitStatus.no

@@ -57,7 +57,9 @@ struct Run: AsyncParsableCommand {
         let runner = try Runner(selection, in: environment)
         if stale, runner.chosen.cases.isEmpty { return answer("no drill is stale, so none is run") }
         try await runner.check()
-        if try await !runner.passes() { throw ExitStatus.no }
+        let hasPassed = try await runner.passes()
+        environment.leaveSpares([.ofDrills])
+        if !hasPassed { throw ExitStatus.no }
     }
 }
 

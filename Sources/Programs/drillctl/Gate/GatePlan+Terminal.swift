@@ -17,24 +17,31 @@ extension GatePlan {
         return "this will run, for about \(Int((total / 60).rounded(.up))) min\(more):\n\(table)\n"
     }
 
+    /// The labs that the next command may need, of the project in which the gate has last run something.
+    typealias Spares = (labs: [SpareLab], project: DrillEnvironment)
+
     /// Does the work until a part does not pass.
-    func passes() async throws -> Bool {
+    func passes(wanting spares: inout Spares?) async throws -> Bool {
         for part in work {
-            let passed = try await Self.passes(part)
+            let passed = try await Self.passes(part, wanting: &spares)
             answer("")
             guard passed else { return false }
         }
         return true
     }
 
-    private static func passes(_ work: Work) async throws -> Bool {
+    private static func passes(_ work: Work, wanting spares: inout Spares?) async throws -> Bool {
         switch work {
         case .apply(let rehearsal, let next):
             tell(rehearsal.heading)
-            return try await rehearsal.run { if let next { await buildQuietly(next) } } != .notPassed
+            let outcome = try await rehearsal.run { if let next { await buildQuietly(next) } }
+            spares = (rehearsal.spares(after: outcome), rehearsal.environment)
+            return outcome != .notPassed
         case .controls(let drills, let runner, let environment):
             return try await passes(controlsOf: drills, beside: runner, in: environment)
-        case .drills(let runner): return try await runner.passes(stopsEarly: true)
+        case .drills(let runner):
+            spares = spares ?? ([.ofDrills], runner.environment)
+            return try await runner.passes(stopsEarly: true)
         }
     }
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Basics
+import DrillEngine
 import DrillRunner
 import Evidence
 import Foundation
@@ -95,23 +96,27 @@ struct OperatorsGate: AsyncParsableCommand {
     private func runAll(_ first: Shortfall, signedBy key: SigningKey?) async throws {
         var shortfall = first
         var applied: Set<String> = []
+        var spares: GatePlan.Spares?
         // No case is applied twice: if the gate did not count the first pass, it would not count the second.
         while shortfall.refusal == nil, applied.isDisjoint(with: shortfall.casesToApply) {
-            guard try await passes(shortfall), !shortfall.casesToApply.isEmpty else { return }
+            guard try await passes(shortfall, wanting: &spares), !shortfall.casesToApply.isEmpty else {
+                break
+            }
             applied.formUnion(shortfall.casesToApply)
             shortfall = try gate.shortfall(signedBy: key, hasSnapshot: true)
         }
+        if let spares { spares.project.leaveSpares(spares.labs) }
     }
 
     /// Runs `Apply` if it is missing, and otherwise all missing drills and checks; returns whether they passed.
-    private func passes(_ shortfall: Shortfall) async throws -> Bool {
+    private func passes(_ shortfall: Shortfall, wanting spares: inout GatePlan.Spares?) async throws -> Bool {
         guard !shortfall.items.isEmpty else { return true }
         let plan = try await GatePlan(of: shortfall, mayDiffer: losses.mayDiffer) {
             try await $0.buildingImages()
         }
         defer { plan.close() }
         answer(plan.forecast)
-        return try await plan.passes()
+        return try await plan.passes(wanting: &spares)
     }
 
     /// Throws if a file contains a secret, because a commit cannot be removed from a protected branch.

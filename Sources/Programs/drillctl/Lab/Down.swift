@@ -9,8 +9,8 @@ struct Down: AsyncParsableCommand {
         abstract: "Stop and delete the running lab.",
         discussion: """
             Stops the lab of `drillctl up` or `drillctl watch`, and waits until its machines, namespace and \
-            folder are gone. The checkpoint is kept. It also stops the machines of a failed build. To stop \
-            another project's lab, give its id.
+            folder are gone. The checkpoint is kept. It also stops the spare labs, and the machines of a \
+            failed build. To stop another project's lab, give its id.
 
             Example:
               $ drillctl down
@@ -24,7 +24,16 @@ struct Down: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let roll = SandboxRoll(runs: try RunFolders.open())
+        let runs = try RunFolders.open()
+        let roll = SandboxRoll(runs: runs)
+        let owner = try id.map { try roll.entry($0).record?.owner }
+        let keepers = SpareKeeper.all(in: runs).filter { id == nil || $0.process == owner }
+        for keeper in keepers { keeper.dismiss() }
+        for keeper in keepers { await keeper.process.waitUntilEnded() }
+        if !keepers.isEmpty {
+            print("the spare lab is down")
+            if id != nil || roll.labs.isEmpty { return }
+        }
         let labs = all ? roll.labs : [try Self.choose(id, in: roll)]
         if labs.isEmpty { print("no lab is up") }
         var problem: (any Error)?

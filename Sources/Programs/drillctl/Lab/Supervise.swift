@@ -1,3 +1,4 @@
+import Apply
 import ArgumentParser
 import Boundary
 import DrillEngine
@@ -14,15 +15,9 @@ struct Supervise: AsyncParsableCommand {
 
     @OptionGroup var choice: ProfileChoice
     @Flag(help: "Build the checkpoint, and keep its sandbox only if that fails.") var onlyBuild = false
-    @Flag(help: "Build the checkpoint at a low priority.") var nextBase = false
+    @Option(help: "Keep a spare lab for drills, for the next base, or for the base with this commit.")
+    var spare: String?
     @Option(help: "The project in the snapshot of the run that needs the checkpoint.") var snapshot: String?
-
-    /// The command line of a supervisor that reads the same files as `environment`.
-    static func arguments(for environment: DrillEnvironment) -> [String] {
-        let project = environment.settings.project?.path ?? ""
-        return ["supervise", "--profile", environment.profile.name, "--provider", environment.provider.name]
-            + (Snapshot.contains(project) ? ["--snapshot", project] : [])
-    }
 
     private func settings() throws -> Settings {
         var settings = choice.settings
@@ -31,10 +26,7 @@ struct Supervise: AsyncParsableCommand {
     }
 
     func run() async throws {
-        if nextBase {
-            let environment = try DrillEnvironment(settings: settings(), say: tell)
-            return try await Interrupt.guarding("the build") { try await NextBase.build(environment) }
-        }
+        if let spare { return try await keep(SpareLab(argument: spare)) }
         let onlyBuild = onlyBuild
         do {
             let settings = try settings()
@@ -44,6 +36,17 @@ struct Supervise: AsyncParsableCommand {
         } catch {
             Self.report(.failed("\(error)"))
             throw error
+        }
+    }
+
+    private func keep(_ lab: SpareLab) async throws {
+        let project = try DrillEnvironment(settings: settings(), say: tell)
+        try await Interrupt.guarding("the spare lab") {
+            let keeper = try SpareKeeper(of: project)
+            defer { keeper.withdraw() }
+            // The caller waits for this, since its snapshot ends with it.
+            Self.leaveCaller()
+            try await keeper.keep(lab, of: project)
         }
     }
 

@@ -119,7 +119,7 @@ enum Supervisor {
         _ options: [String], for environment: DrillEnvironment, log: String,
         say: @escaping @Sendable (String) -> Void, detail: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws -> SupervisorReport {
-        let process = try DetachedProcess.start(Supervise.arguments(for: environment) + options, log: log)
+        let process = try DetachedProcess.start(environment.argumentsOfSupervisor + options, log: log)
         // Wait in a separate task, which still sees the supervisor end if the calling task is cancelled.
         let waiting = Task { try await outcome(of: process, log: log, say: say, detail: detail) }
         return try await withTaskCancellationHandler {

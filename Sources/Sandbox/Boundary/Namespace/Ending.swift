@@ -9,6 +9,17 @@ final class Ending: Sendable {
 
     private let state = Mutex(State())
 
+    init() {}
+
+    /// The end of a process that is no child of this one; `status` returns nil for as long as it runs.
+    init(polling status: @escaping @Sendable () -> Int32?) {
+        Task {
+            while self.status == nil {
+                if let status = status() { end(status) } else { try await Task.sleep(for: .milliseconds(50)) }
+            }
+        }
+    }
+
     /// The exit status, or nil while it runs.
     var status: Int32? { state.withLock { $0.status } }
 

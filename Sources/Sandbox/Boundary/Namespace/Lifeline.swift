@@ -15,19 +15,18 @@ final class Lifeline: Sendable {
     /// The host's pid of bwrap, which stays outside the sandbox's namespaces and ends with them.
     let outerProcess: Int32
     let ending: Ending
-    private let life: Task<Void, Never>
-    private let writer: StandardInputWriter
+    /// Makes the first process end.
+    private let letGo: @Sendable () async -> Void
 
-    private init(
-        firstProcess: Int32, place: Int32, outerProcess: Int32, ending: Ending, life: Task<Void, Never>,
-        writer: StandardInputWriter
+    init(
+        firstProcess: Int32, place: Int32, outerProcess: Int32, ending: Ending,
+        letGo: @escaping @Sendable () async -> Void
     ) {
         self.firstProcess = firstProcess
         self.place = place
         self.outerProcess = outerProcess
         self.ending = ending
-        self.life = life
-        self.writer = writer
+        self.letGo = letGo
     }
 
     /// The first process's script: it runs the startup script, with its output in the log, then makes nested namespaces.
@@ -122,9 +121,10 @@ final class Lifeline: Sendable {
             throw HostRequirements.explain(
                 layout.id, log: HostFiles.text(log) ?? "", late: isLate ? deadline : nil)
         }
-        return Lifeline(
-            firstProcess: firstProcess, place: place, outerProcess: outerProcess, ending: ending, life: life,
-            writer: writer)
+        return Lifeline(firstProcess: firstProcess, place: place, outerProcess: outerProcess, ending: ending)
+        {
+            try? await writer.finish()
+        }
     }
 
     /// The command prefix that makes user and PID namespaces around the sandbox's, if it is to have container machines.
@@ -159,7 +159,7 @@ final class Lifeline: Sendable {
     ///
     /// - Parameter thaw: Continues each stopped `nsenter`: while stopped, it does not reap what the kernel kills.
     func cut(thaw: () -> Void) async -> Bool {
-        await Task { try? await self.writer.finish() }.value
+        await Task { await letGo() }.value
         for _ in 0..<10 {
             // Done in every round, because a stopped `nsenter` stops once more before it reaps.
             thaw()
@@ -171,10 +171,7 @@ final class Lifeline: Sendable {
     }
 
     /// Ends the namespace without waiting.
-    func drop() {
-        let writer = writer
-        Task { try? await writer.finish() }
-    }
+    func drop() { Task { [letGo] in await letGo() } }
 
     private static func childPID(in status: String) -> Int32? {
         guard let range = status.firstRange(of: #""child-pid": "#) else { return nil }

@@ -26,6 +26,11 @@ struct MadeEtc {
         for (name, text) in files { try HostFiles.write(text, to: folder + "/" + name) }
     }
 
+    init(for layout: NamespaceLayout) throws {
+        try self.init(
+            folder: layout.statusFolder + "/etc", hosts: layout.hosts, asksResolver: layout.asksResolver)
+    }
+
     private static let accounts = ["passwd", "group", "drill-sandbox"]
     private static let names = ["hosts", "nsswitch.conf"]
     /// The only parts of the host's `/etc` that are shown: links in `/usr` and the dynamic linker need them.

@@ -45,8 +45,7 @@ package final class Namespace: Sendable {
             throw BoundaryError.prodName(name: name, address: address, prod: prod)
         }
         try HostFiles.makePrivateFolder(layout.statusFolder)
-        let etc = try MadeEtc(
-            folder: layout.statusFolder + "/etc", hosts: layout.hosts, asksResolver: layout.asksResolver)
+        let etc = try MadeEtc(for: layout)
         let lifeline = try await Lifeline.start(layout, etc: etc, deadline: deadline)
         return Namespace(layout: layout, lifeline: lifeline, etc: etc)
     }
@@ -136,5 +135,25 @@ package final class Namespace: Sendable {
         guard !isOpen else { return }
         let log = HostFiles.text(layout.statusFolder + "/namespace.log")
         throw BoundaryError.closed(id: layout.id, seen: log.flatMap(LastWords.of) ?? "nothing")
+    }
+}
+
+extension Namespace {
+    /// What another process needs to run commands inside, and to end it.
+    ///
+    /// The lifeline stays with this process, so the namespace still ends if this process dies.
+    package struct Loan: Codable, Sendable {
+        fileprivate let first: Int32, place: Int32, outer: Int32
+    }
+
+    package var loan: Loan { Loan(first: processID, place: lifeline.place, outer: lifeline.outerProcess) }
+
+    /// The namespace that another process has opened with this layout.
+    package convenience init(borrowing loan: Loan, layout: NamespaceLayout) throws {
+        let ending = Ending { ProcessLeader.send(0, to: loan.outer) ? nil : 128 + SIGKILL }
+        let lifeline = Lifeline(
+            firstProcess: loan.first, place: loan.place, outerProcess: loan.outer, ending: ending
+        ) { if ending.status == nil { ProcessLeader.send(SIGKILL, to: loan.first) } }
+        self.init(layout: layout, lifeline: lifeline, etc: try MadeEtc(for: layout))
     }
 }

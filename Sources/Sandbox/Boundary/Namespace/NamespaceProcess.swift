@@ -137,3 +137,31 @@ package final class NamespaceProcess: Sendable {
         throw BoundaryError.notStarted(command: name, reason: reason)
     }
 }
+
+extension NamespaceProcess {
+    /// What another process needs to control it.
+    package struct Loan: Codable, Sendable {
+        fileprivate let name: String, processID: Int32, log: String
+        fileprivate var lender = getpid()
+
+        /// Only the parent learns the exit status, so it writes that into this file.
+        fileprivate var fileOfStatus: String { "\(log).\(processID).exit" }
+    }
+
+    /// Lets another process control it, for as long as this one lives.
+    package func lend() -> Loan {
+        let loan = Loan(name: name, processID: processID, log: log)
+        Task {
+            if let status = await ending.wait() { try? HostFiles.write("\(status)", to: loan.fileOfStatus) }
+        }
+        return loan
+    }
+
+    package convenience init(borrowing loan: Loan) {
+        let ending = Ending {
+            HostFiles.text(loan.fileOfStatus).flatMap { Int32($0) }
+                ?? (ProcessLeader.send(0, to: loan.lender) ? nil : 128 + SIGKILL)
+        }
+        self.init(name: loan.name, processID: loan.processID, ending: ending, log: loan.log)
+    }
+}

@@ -95,8 +95,10 @@ struct Admission: Sendable {
     }
 
     /// How many sandboxes wait for a slot; one that asked now would come after them all.
-    func waiting() async throws -> Int {
-        try await queue.locked(before: .max) { others in others.count { !$0.admitted } }
+    func waiting(ofOthers: Bool = false) async throws -> Int {
+        try await queue.locked(before: .max) { all in
+            all.count { !$0.admitted && $0.since != nil && !(ofOthers && $0.process == queue.process) }
+        }
     }
 
     /// What keeps a request waiting.
@@ -121,10 +123,8 @@ struct Admission: Sendable {
                 waiting.isEmpty
                 ? rule.obstacle(to: request.entry.demand, beside: running.map(\.demand), on: capacity)
                 : "others came first"
-            guard let why else {
-                try request.admit()
-                return nil
-            }
+            try request.note(isAdmitted: why == nil)
+            guard let why else { return nil }
             let own = { (entry: SlotQueue.Entry) in entry.process == queue.process }
             return Obstacle(
                 words:
@@ -133,6 +133,13 @@ struct Admission: Sendable {
                 ahead: waiting.count,
                 isNews: !waiting.contains(where: own) && (running.isEmpty || !earlier.allSatisfy(own)))
         }
+    }
+}
+
+extension RunFolders {
+    /// Whether another process waits for room on this host; true if that cannot be found out.
+    package func isRoomWanted() async -> Bool {
+        (try? await Admission(runs: self).waiting(ofOthers: true)) != 0
     }
 }
 

@@ -24,7 +24,9 @@ struct AdmissionRule: Sendable {
     /// few cores never keep a sandbox from running alone.
     func obstacle(to demand: Demand, beside running: [Demand], on host: HostCapacity) -> String? {
         if let most {
-            return running.count < most ? nil : "DRILL_SANDBOXES allows \(most) at once"
+            // A demand without memory adds no machines, as when a running sandbox is borrowed.
+            let isFull = demand.memoryMB > 0 && running.count { $0.memoryMB > 0 } >= most
+            return isFull ? "DRILL_SANDBOXES allows \(most) at once" : nil
         }
         let promised = running.reduce(demand.memoryMB) { $0 + $1.memoryMB }
         if promised > host.sandboxesMB {

@@ -10,7 +10,7 @@ struct SlotQueue: Sendable {
         /// The process that made the request.
         var process: Int32
         var admitted = false
-        /// When it was admitted.
+        /// When it was admitted, or last refused; nil until it has been decided on.
         var since: Date?
 
         /// Whether the request was admitted less than a minute ago.
@@ -24,9 +24,9 @@ struct SlotQueue: Sendable {
         let entry: Entry
         let lock: FileLock
 
-        func admit() throws {
+        func note(isAdmitted: Bool) throws {
             var entry = entry
-            entry.admitted = true
+            entry.admitted = isAdmitted
             entry.since = Date()
             try lock.write(JSONEncoder().encode(entry))
         }

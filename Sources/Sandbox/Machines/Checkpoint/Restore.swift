@@ -106,7 +106,7 @@ extension CheckpointBuilder {
         }
     }
 
-    private func request(_ runtime: any Runtime, _ source: BootSource, purpose: String) -> SiteRequest {
+    func request(_ runtime: any Runtime, _ source: BootSource, purpose: String) -> SiteRequest {
         SiteRequest(
             plan: plan, purpose: purpose, runtime: runtime, source: source, tools: tools, programs: programs)
     }

@@ -25,11 +25,12 @@ final class Lease: Sendable {
     let id: String
     /// The sandbox's folder on this host.
     let folder: String
-    private let lock: FileLock
+    /// Nil if another process owns the sandbox, and so removes its folder.
+    private let lock: FileLock?
     /// Held during ``release()``: a second caller waits for the first, and then finds nothing left to do.
     private let releasing = Mutex(())
 
-    private init(id: String, folder: String, lock: FileLock) {
+    init(id: String, folder: String, lock: FileLock?) {
         self.id = id
         self.folder = folder
         self.lock = lock
@@ -73,12 +74,12 @@ final class Lease: Sendable {
 
     /// Removes the folder with the machines' files, for which ``release()`` may lack the time or the permissions.
     func clear() async -> Bool {
-        guard lock.isHeld else { return true }
+        guard lock?.isHeld == true else { return true }
         return (try? await SandboxFolder.remove(folder)) != nil
     }
 
     /// Ends the ownership, and leaves the folder to the reaper.
-    func abandon() { lock.release() }
+    func abandon() { lock?.release() }
 
     /// Removes the folder and ends the ownership; what cannot be removed is left to the reaper.
     ///
@@ -86,7 +87,7 @@ final class Lease: Sendable {
     func release() {
         releasing.withLock { _ in
             // After an earlier release, another sandbox may have the same name by now.
-            guard lock.isHeld else { return }
+            guard let lock, lock.isHeld else { return }
             // The lock is given up last, so that no reaper or new sandbox finds a half-removed folder.
             try? FileManager.default.removeItem(atPath: folder)
             if exists(folder) { lock.release() } else { lock.remove() }

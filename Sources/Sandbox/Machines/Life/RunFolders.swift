@@ -61,6 +61,26 @@ package struct RunFolders: Sendable {
         return try await body()
     }
 
+    /// Whether a process is running the body of ``inTurn(_:waits:_:)`` under this name.
+    package func isTaken(_ name: String) -> Bool {
+        exists("\(root)/\(name).lock") && (try? FileLock.attempt("\(root)/\(name).lock", .shared)) == nil
+    }
+
+    /// Runs `body` once no other process runs one under the same name; `waits` is called if that takes time.
+    package func inTurn<Value>(_ name: String, waits: () -> Void = {}, _ body: () async throws -> Value)
+        async throws
+        -> Value
+    {
+        let attempt: @Sendable () throws -> FileLock? = {
+            try FileLock.attempt("\(root)/\(name).lock", .exclusive)
+        }
+        let free = try attempt()
+        if free == nil { waits() }
+        let lock = if let free { free } else { try await eventually(name, within: .seconds(7200), attempt) }
+        defer { lock.remove() }
+        return try await body()
+    }
+
     /// The file that a sandbox's owner keeps locked.
     ///
     /// It is not in the sandbox's folder, so that the whole folder can be removed while the lock is held.

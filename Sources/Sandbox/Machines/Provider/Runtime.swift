@@ -24,6 +24,9 @@ package protocol Runtime: Sendable {
     /// Starts a machine and waits until it runs commands; nothing that it does changes `source`.
     func start(_ spec: MachineSpec, at site: Site, from source: BootSource) async throws -> any Machine
 
+    /// Takes over a machine that another process has started.
+    func borrow(_ spec: MachineSpec, at site: Site, by loan: SandboxLoan.Machine) async throws -> any Machine
+
     /// Ends running machines and leaves what `strength` asks for in `folder`, which is the site's ``Site/frozen``.
     func freeze(
         _ machines: [any Machine], as strength: CheckpointStrength, into folder: String, at site: Site
@@ -33,6 +36,13 @@ package protocol Runtime: Sendable {
 extension Runtime {
     /// By default, the provider's limits.
     package func limits(ofCheckpointIn folder: String) -> [String] { provider.limits }
+
+    /// By default, a machine stays with the process that has started it.
+    package func borrow(_ spec: MachineSpec, at site: Site, by loan: SandboxLoan.Machine) throws
+        -> any Machine
+    {
+        throw MachineError("\(provider.name) cannot take over a running machine")
+    }
 
     /// By default, the machines share nothing.
     package func prepare(_ site: Site, from source: BootSource) async throws {}

@@ -17,4 +17,7 @@ package protocol SharedKernelMachine: Machine {
     ///
     /// - Returns: The file system's path in the machine.
     func addSmallDisk(sizeMB: Int) async throws -> String
+
+    /// Leaves the running machine to another process; this one must not use it any more.
+    func lend() async throws -> SandboxLoan.Machine
 }

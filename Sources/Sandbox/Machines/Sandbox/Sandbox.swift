@@ -25,7 +25,7 @@ public final class Sandbox: Sendable {
     package let tools: String
     /// What keeps its machines from filling the host's disk.
     package let diskWatch: DiskWatch
-    private let watching: Task<Void, Never>
+    let watching: Task<Void, Never>
     private let claim: Claim
     private let isVacated = Atomic(false)
     /// Holds the cache entries that the sandbox was made from, so that they are not pruned while it exists.

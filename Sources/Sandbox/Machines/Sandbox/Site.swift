@@ -41,8 +41,19 @@ package struct Site: Sendable {
         } else {
             try HostFiles.makePrivateFolder("\(folder)/safe")
         }
+        var layout = try layout(for: request, of: claim.lease)
+        try request.runtime.prepare(&layout, for: plan, from: request.source)
+        let namespace = try await Stages.measure(.namespace) { try await Namespace.open(layout) }
+        var site = Site(namespace: namespace, folder: folder, plan: plan, frozen: request.freezeInto)
+        if case .checkpoint = request.source { site.isRestored = true }
+        return site
+    }
+
+    static func layout(for request: SiteRequest, of lease: Lease) throws -> NamespaceLayout {
+        let plan = request.plan
+        let folder = lease.folder
         var mounts = [
-            Mount(source: shared, target: "/sandbox", writable: true),
+            Mount(source: RunFolders.shared(in: folder), target: "/sandbox", writable: true),
             Mount(source: "\(folder)/safe", target: "/safe", writable: request.freezeInto != nil),
             Mount(source: plan.folder, target: "/profile", writable: false),
             Mount(source: request.tools, target: "/tools", writable: false),
@@ -54,15 +65,10 @@ package struct Site: Sendable {
             mounts.append(Mount(source: freezeInto, target: "/frozen", writable: true))
         }
         var layout = NamespaceLayout(
-            id: claim.lease.id, mounts: mounts, hosts: plan.hosts, startup: startup,
-            statusFolder: folder,
+            id: lease.id, mounts: mounts, hosts: plan.hosts, startup: startup, statusFolder: folder,
             prod: try ProdAddresses(networks: plan.production))
         layout.asksResolver = true
-        try request.runtime.prepare(&layout, for: plan, from: request.source)
-        let namespace = try await Stages.measure(.namespace) { try await Namespace.open(layout) }
-        var site = Site(namespace: namespace, folder: folder, plan: plan, frozen: request.freezeInto)
-        if case .checkpoint = request.source { site.isRestored = true }
-        return site
+        return layout
     }
 
     /// Copies ``kept`` out of a cache entry, if that has it.

@@ -1,22 +1,24 @@
+import Basics
+import Boundary
+import DrillLab
 import DrillManifest
 import Foundation
+import Machines
 
-/// A second instance of this program, in a session of its own, so that neither a closed terminal nor Ctrl-C ends it.
+/// A further `drillctl`, in a session of its own, so that neither a closed terminal nor Ctrl-C ends it.
 ///
 /// It is not started with swift-subprocess, which ends its processes together with their caller. That is right
 /// everywhere but here.
-struct DetachedProcess {
+package struct DetachedProcess: Sendable {
     /// The process's pid, which is also its session id.
-    let pid: Int32
+    package let pid: Int32
     /// The process's standard output; end of file means that the process has closed it or has ended.
     let output: FileHandle
 
+    static let program = HostFiles.built("drillctl")
+
     /// Starts `drillctl ARGUMENTS` with no standard input and its standard error in a log of its own.
-    static func start(_ arguments: [String], log: String) throws -> DetachedProcess {
-        guard let program = Bundle.main.executablePath else {
-            throw DrillError(
-                "this program cannot find its own executable", next: "call it by its absolute path")
-        }
+    package static func start(_ arguments: [String], log: String) throws -> DetachedProcess {
         let pipe = Pipe()
         defer { try? pipe.fileHandleForWriting.close() }
         let errors = open(log, O_WRONLY | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0o600)
@@ -29,12 +31,12 @@ struct DetachedProcess {
             let pid = try command.detach(output: pipe.fileHandleForWriting.fileDescriptor, errors: errors)
             return DetachedProcess(pid: pid, output: pipe.fileHandleForReading)
         } catch {
-            throw DrillError("\(program) could not be started again", lastSeen: "\(error)")
+            throw DrillError("\(program) could not be started", lastSeen: "\(error)")
         }
     }
 
     /// Its standard output, line by line, until its end; it can be read only once.
-    var lines: AsyncStream<String> {
+    package var lines: AsyncStream<String> {
         let (lines, line) = AsyncStream<String>.makeStream()
         // A separate thread, because a blocking read must not occupy a thread of the cooperative pool.
         Thread.detachNewThread { [output] in
@@ -53,5 +55,14 @@ struct DetachedProcess {
         defer { free(buffer) }
         guard getline(&buffer, &capacity, file) >= 0, let buffer else { return nil }
         return String(cString: buffer).trimmingCharacters(in: .newlines)
+    }
+}
+
+extension DrillEnvironment {
+    /// The command line of a supervisor that reads the same files as this process.
+    package var argumentsOfSupervisor: [String] {
+        let project = settings.project?.path ?? ""
+        return ["supervise", "--profile", profile.name, "--provider", provider.name]
+            + (Snapshot.contains(project) ? ["--snapshot", project] : [])
     }
 }
