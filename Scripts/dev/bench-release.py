@@ -27,7 +27,10 @@ COMMITS = {
     "chart": ("chart/templates/note.yaml", "{{apiVersion: v1, kind: ConfigMap, metadata: {{name: note-{}}}}}\n"),
     "page": ("app/www/index.html", "<!-- {} -->\n"),
     "migration": ("app/migrations/002.sql", "alter table orders add column if not exists note text; -- {}\n"),
-    "chart again": ("chart/templates/note.yaml", "---\n{{apiVersion: v1, kind: Secret, metadata: {{name: note-{}}}}}\n"),
+    "chart again": (
+        "chart/templates/note.yaml",
+        "---\n{{apiVersion: v1, kind: Secret, metadata: {{name: n-{}}}}}\n",
+    ),
     "script": ("app/www/cgi-bin/orders", "# {}\n"),
 }
 CHARTS = ["ok-tag", "ok-config", "ok-route"]

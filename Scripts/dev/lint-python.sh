@@ -30,8 +30,9 @@ for file in "${files[@]#"$(pwd -P)/"}"; do
 done
 for names in "${in_folder[@]}"; do
     read -ra files <<<"$names"
-    # The questions run together with the readers.
+    # The questions run together with the readers, and both with some components.
     imports=''
+    [[ ${files[0]} != Sources/Python/survey/* ]] || imports=Sources/Python/components
     [[ ${files[0]} != Sources/Python/questions/* ]] || imports=Sources/Python/survey:Sources/Python/components
     MYPYPATH=$imports "$venv/bin/mypy" --no-error-summary --cache-dir "$venv/mypy-cache" "${files[@]}" || status=1
 done

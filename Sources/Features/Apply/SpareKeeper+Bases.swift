@@ -27,7 +27,8 @@ extension SpareKeeper {
     private func serve(asBase base: DrillEnvironment) async throws {
         let label = CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: base.say)
         try await serve(base) { fixture, giveWayToSpare in
-            let study = BaseStudy(of: fixture, label: label)
+            var study = BaseStudy(of: fixture, label: label)
+            study.isInAdvance = true
             _ = try await study.result(in: .queue)
             await giveWayToSpare()
             try await study.quietRuns.prepareForChanges()

@@ -26,6 +26,10 @@ package struct Checkout: Sendable {
         environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws {
         let named = environment["DRILL_ROOT"] ?? ""
+        guard !named.isEmpty || !folder.isEmpty else {
+            throw DrillError(
+                "the current folder has been deleted", next: "go into your project again, with `cd`")
+        }
         var place = URL(filePath: named.isEmpty ? folder : named).standardizedFileURL
         while named.isEmpty, place.path != "/" {
             let isProject = Self.kind(of: place.path) == .repository

@@ -28,6 +28,15 @@ extension WorkingTree {
         return texts
     }
 
+    /// Whether a file has this text now, although the last commit does not show it.
+    package func hasUncommitted(text: String) -> Bool {
+        func isFound(_ options: String..., in commit: [String] = []) -> Bool {
+            Git(in: folder).answer(
+                ["grep", "-I", "-l", "--fixed-strings"] + options + ["-e", text] + commit) != nil
+        }
+        return isFound("--untracked") && !isFound(in: ["HEAD"])
+    }
+
     /// Each line that a commit has ever had in some files or folders; nil in a shallow clone, which cannot tell.
     package func history(of places: [String]) -> String? {
         guard Git(in: folder).answer(["rev-parse", "--is-shallow-repository"]) == "false" else { return nil }

@@ -17,7 +17,7 @@ extension DataTable {
                         "\(row.data) is in the table of profile \(best.profile), as \(best.row.data).")
                 } else {
                     row.lossBudget = views.compactMap(\.row.lossBudget).min()
-                    row.isRestored = views.contains(where: \.row.isRestored)
+                    row.statedPause = views.compactMap(\.row.statedPause).min()
                     rows.append(row)
                 }
             }
@@ -46,15 +46,17 @@ extension DataTable.Row {
 
     /// A folder that needs no copy in one lab says nothing about what another lab has in it.
     fileprivate func isSameData(as other: Self) -> Bool {
-        [self, other].allSatisfy { $0.defect != nil || $0.pause != nil }
+        [self, other].allSatisfy { !$0.defects.isEmpty || $0.pause != nil }
             && (data == other.data || name == other.name && (isOnStandIn || other.isOnStandIn))
     }
 
+    /// A lab that has accepted its gaps has settled the matter, unless another lab has no gap at all.
     fileprivate func isSafer(than other: Self) -> Bool {
-        guard defect != other.defect || pause != other.pause else {
-            return acceptance != nil && other.acceptance == nil
+        guard isOpenGap == other.isOpenGap else { return other.isOpenGap }
+        guard defects.first != other.defects.first else {
+            return pause ?? .infinity < other.pause ?? .infinity
         }
-        guard let defect else { return pause ?? 0 < other.pause ?? .infinity }
-        return other.defect.map { defect > $0 } ?? false
+        guard let worst = defects.first else { return true }
+        return other.defects.first.map { worst > $0 } ?? false
     }
 }

@@ -4,7 +4,7 @@ import Foundation
 /// One row for each database, volume and data folder of a lab: how it is backed up, and whether a drill restored it.
 package struct DataTable: Sendable {
     /// Why production could lose some data for good; the worst comes first.
-    package enum Gap: Comparable, Sendable {
+    package enum Gap: Comparable, Hashable, Sendable {
         case notSaved
         case notKnown
         /// It names some of what is missing.
@@ -26,16 +26,16 @@ package struct DataTable: Sendable {
             case .notScheduled: "no schedule is known for its copy"
             case .tooRare(let pause, let allowed):
                 "its copy can be \(pause.asPause) old, but only \(allowed.asPause) may be lost"
-            case .notRestored: "no drill restores what its job saves"
+            case .notRestored: "no drill restores a copy of its job"
             }
         }
     }
 
     package struct Row: Sendable {
         package let data: String, savedBy: String, copyIsOn: String, restoredIn: String
-        /// What is wrong with its copy, however often that is made.
-        let defect: Gap?
-        /// The longest time between two copies, in seconds; nil if it has a defect, or needs no copy.
+        /// What is wrong with its copy, however often that is made; the worst comes first.
+        let defects: [Gap]
+        /// The longest time between two copies, in seconds; nil if that is not known, or it needs no copy.
         let pause: Double?
         /// The seconds of writes that its drills may lose.
         package var lossBudget: Double?
@@ -43,39 +43,41 @@ package struct DataTable: Sendable {
         package var statedPause: Double?
         /// Whether it is on a machine of a built-in base, so that production has it on a machine of any name.
         package var isOnStandIn = false
-        /// Whether a drill restores this data, or other data of a job that saves it.
-        package var isRestored = true
-        /// The manifest's reason for living with the gap.
-        fileprivate(set) var acceptance: String?
+        /// The manifest's reasons for living with some of its gaps.
+        fileprivate(set) var acceptances: [Gap: String] = [:]
 
         package init(
-            data: String, savedBy: String, copyIsOn: String, restoredIn: String, gap: Gap?,
+            data: String, savedBy: String, copyIsOn: String, restoredIn: String, defects: [Gap],
             pause: Double? = nil
         ) {
             self.data = data
             self.savedBy = savedBy
             self.copyIsOn = copyIsOn
             self.restoredIn = restoredIn
-            defect = gap
-            self.pause = gap == nil ? pause : nil
+            self.defects = defects.sorted()
+            self.pause = pause
         }
 
-        package var gap: Gap? {
+        /// All that is wrong, so that an accepted gap hides no other; the worst comes first.
+        var gaps: [Gap] {
             let day = 86_400.0
             let allowed = min(lossBudget ?? day, statedPause ?? .infinity)
-            guard defect == nil, let pause else { return defect }
-            return pause > allowed
-                ? .tooRare(pause: pause, allowed: allowed) : isRestored ? nil : .notRestored
+            guard let pause, pause > allowed else { return defects }
+            return (defects + [.tooRare(pause: pause, allowed: allowed)]).sorted()
         }
+
+        /// The worst gap that is not accepted, or else the worst of all.
+        package var gap: Gap? { gaps.first { acceptances[$0] == nil } ?? gaps.first }
+
+        var acceptance: String? { gap.flatMap { acceptances[$0] } }
 
         package var isOpenGap: Bool { gap != nil && acceptance == nil }
 
-        /// Whether an entry of `acceptedGaps` names this data and its gap.
+        /// Whether an entry of `acceptedGaps` names this data and a gap.
         ///
         /// No `*` can stand for the gap, which may become a worse one. Who can do without any copy accepts each gap.
-        fileprivate func isAccepted(by entry: String) -> Bool {
-            guard let gap else { return false }
-            return [gap, .notSaved].contains { gap in
+        fileprivate func has(_ gap: Gap, acceptedBy entry: String) -> Bool {
+            [gap, .notSaved].contains { gap in
                 let line = "\(data): \(gap.words)"
                 let spelled = if case .savedInPart = gap { Gap.savedInPart("").words } else { gap.words }
                 return entry == line || entry.contains(": \(spelled)") && fnmatch(entry, line, 0) == 0
@@ -103,14 +105,17 @@ package struct DataTable: Sendable {
         isKnown = rows != nil
         let rows = (rows ?? []).map { row in
             var judged = row
-            judged.acceptance = acceptedGaps.first { row.isAccepted(by: $0.entry) }?.reason
+            for gap in row.gaps {
+                judged.acceptances[gap] = acceptedGaps.first { row.has(gap, acceptedBy: $0.entry) }?.reason
+            }
             return judged
         }
         self.rows = rows.sorted { one, other in
             guard one.gap != other.gap else { return one.data < other.data }
             return one.gap.map { gap in other.gap.map { gap < $0 } ?? true } ?? false
         }
-        let needless = acceptedGaps.map(\.entry).filter { entry in !rows.contains { $0.isAccepted(by: entry) }
+        let needless = acceptedGaps.map(\.entry).filter { entry in
+            !rows.contains { row in row.gaps.contains { row.has($0, acceptedBy: entry) } }
         }
         footnotes = Self.footnotes(
             on: self.rows,

@@ -105,7 +105,12 @@ package struct Answer: Codable, Sendable, Equatable {
     /// The answer with marks around what a page, a server or a log has said in its own words.
     fileprivate var markingQuotes: Answer {
         var marked = self
-        if [.login, .recipient, .refusal].contains(kind) { marked.said = said.asQuote }
+        if [.login, .recipient, .refusal].contains(kind) {
+            marked.said = said.asQuote
+        } else if let path = said.firstRange(of: " /"), [.page, .form].contains(kind) {
+            // A server may redirect to a path with a token.
+            marked.said = said.asQuote(after: String(said[...path.lowerBound]))
+        }
         marked.logged?.quote = logged?.quote.asQuote ?? ""
         return marked
     }

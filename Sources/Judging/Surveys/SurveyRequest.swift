@@ -129,6 +129,7 @@ package struct SurveyRequest: Encodable, Sendable {
 
     /// The source code of the readers, by the names of their Python modules.
     package static let modules = Python.Survey.modules
+        .merging(["cluster_api": Python.Components.cluster_api]) { own, _ in own }
 
     /// Returns the standard input for ``command``, which starts the Python program that takes the survey.
     ///

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import workloads
+from cluster_api import find_kubectl
 from workloads import Json, name_of
 
 OF_TRAEFIK = ("IngressRoute", "IngressRouteTCP", "Middleware", "TraefikService", "ServersTransport")
@@ -194,4 +195,4 @@ def reading(listed: dict[str, list[Json]], is_built_in: bool) -> Json:
 
 
 if __name__ == "__main__":
-    json.dump(reading(workloads.objects_at(workloads.find_kubectl(), URLS), sys.argv[1] == "built-in"), sys.stdout)
+    json.dump(reading(workloads.objects_at(find_kubectl(), URLS), sys.argv[1] == "built-in"), sys.stdout)

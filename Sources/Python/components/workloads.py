@@ -6,15 +6,13 @@ WorkloadReading.swift describes the output. It is `null` if no kubeconfig is at 
 import contextlib
 import hashlib
 import json
-import os
 import re
-import shutil
-import subprocess
 import sys
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from typing import Any
+
+from cluster_api import NotFound, connected, find_kubectl
 
 Json = dict[str, Any]
 VSO = "/apis/secrets.hashicorp.com/v1beta1"
@@ -29,25 +27,13 @@ URLS = {
 }
 
 
-def find_kubectl() -> list[str]:
-    own = os.environ.get("KUBECONFIG", "~/.kube/config").split(":")[0]
-    configs = map(os.path.expanduser, (own, "/etc/rancher/k3s/k3s.yaml", "/etc/kubernetes/admin.conf"))
-    program = next((one for one in (["kubectl"], ["k3s", "kubectl"]) if shutil.which(one[0])), None)
-    return next(([*program, f"--kubeconfig={config}"] for config in configs if program and os.path.exists(config)), [])
-
-
-def listed(kubectl: list[str], kind: str, url: str) -> list[Json]:
-    ended = subprocess.run([*kubectl, "get", "--raw", url], capture_output=True, text=True)
-    if ended.returncode and "(NotFound)" in ended.stderr:
-        return []
-    if ended.returncode:
-        sys.exit(ended.stderr)
-    return [one | {"kind": kind} for one in json.loads(ended.stdout)["items"] or []]
-
-
 def objects_at(kubectl: list[str], urls: dict[str, str]) -> dict[str, list[Json]]:
-    with ThreadPoolExecutor(8) as threads:
-        return dict(zip(urls, threads.map(lambda kind: listed(kubectl, kind, urls[kind]), urls), strict=True))
+    objects: dict[str, list[Json]] = {kind: [] for kind in urls}
+    with connected(kubectl) as api:
+        for kind, url in urls.items():
+            with contextlib.suppress(NotFound):
+                objects[kind] = [one | {"kind": kind} for one in api.get(url)["items"] or []]
+    return objects
 
 
 def name_of(one: Json) -> str:

@@ -6,6 +6,7 @@ import subprocess
 from collections.abc import Iterator
 from urllib.parse import urlsplit
 
+import cluster_api
 import protocols
 import traefik_rules
 import web
@@ -18,9 +19,7 @@ MATCHER = "traefik.ingress.kubernetes.io/router.pathmatcher"
 
 def objects(kind: str) -> list[Json]:
     """None if the lab has no cluster, or the cluster has no such kind."""
-    import kubernetes
-
-    if not (kubectl := kubernetes.find_kubectl()):
+    if not (kubectl := cluster_api.find_kubectl()):
         return []
     command = [*kubectl, "get", kind, "--all-namespaces", "--output=json", "--request-timeout=20s"]
     listed = subprocess.run(command, capture_output=True, text=True)

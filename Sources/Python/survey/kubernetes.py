@@ -1,15 +1,7 @@
 """Reads each kind of object that a Kubernetes cluster has, wherever a kubeconfig is at hand."""
 
-import contextlib
 import functools
-import http.client
-import json
-import os
 import re
-import shutil
-import socket
-import subprocess
-import tempfile
 import time
 from collections.abc import Iterator
 
@@ -18,7 +10,8 @@ import manifests
 import plain_values
 import rbac
 import secret_words
-from place import KUBERNETES, POD_SUFFIX, Json, Place, TimedOut, Unreadable, predecessors
+from cluster_api import Api, connected, find_kubectl
+from place import KUBERNETES, POD_SUFFIX, Json, Place, TimedOut, predecessors
 
 # These groups and kinds only record what happens, or ask for something to be done once.
 RECORDS = ("coordination.k8s.io", "metrics.k8s.io", "Event", "Job", "CertificateSigningRequest")
@@ -26,71 +19,21 @@ RECORDS = ("coordination.k8s.io", "metrics.k8s.io", "Event", "Job", "Certificate
 BUILT_IN = re.compile(r"\w*|(rbac\.|flowcontrol\.)?\w+\.k8s\.io")
 
 
-def find_kubectl() -> list[str]:
-    own = os.environ.get("KUBECONFIG", "~/.kube/config").split(":")[0]
-    for config in map(os.path.expanduser, (own, "/etc/rancher/k3s/k3s.yaml", "/etc/kubernetes/admin.conf")):
-        for program in (["kubectl"], ["k3s", "kubectl"]):
-            if os.path.exists(config) and shutil.which(program[0]):
-                return [*program, f"--kubeconfig={config}"]
-    return []
-
-
-class Api:
-    """The API server behind `kubectl proxy`, which logs in as the kubeconfig says, and is one process for all kinds."""
-
-    def __init__(self, path: str) -> None:
-        self.path = path
-        self.connection = http.client.HTTPConnection("localhost")
-
-    def get(self, url: str, body: Json | None = None) -> Json:
-        connection = self.connection
-        try:
-            if connection.sock is None:
-                connection.sock = socket.socket(socket.AF_UNIX)
-                connection.sock.settimeout(20)
-                connection.sock.connect(self.path)
-            headers = {"Accept": "application/json", "Content-Type": "application/json"}
-            connection.request("POST" if body else "GET", url, json.dumps(body) if body else None, headers)
-            response = connection.getresponse()
-            if response.status not in (200, 201):
-                raise Unreadable(f"kubectl gets no answer for {url}: status {response.status}")
-            answer: Json = json.load(response)
-            return answer
-        except Exception:
-            connection.close()
-            raise
-
-    def kinds(self, place: Place) -> Iterator[tuple[str, str]]:
-        """The name and the URL of each kind that is stored. A group lists its preferred version first."""
-        seen = set()
-        versions = [one["groupVersion"] for group in self.get("/apis")["groups"] for one in group["versions"]]
-        for version in ["v1", *versions]:
-            group = version.rpartition("/")[0]
-            resources: list[Json] = []
-            url = f"/apis/{version}" if group else "/api/v1"
-            with place.reading(f"the API {version}", place=KUBERNETES):
-                resources = self.get(url)["resources"] if group not in RECORDS else []
-            for one in resources:
-                kind = one["kind"] if BUILT_IN.fullmatch(group) else f"{one['kind']}.{group}"
-                if {"list", "create"} <= set(one["verbs"]) and kind not in RECORDS and (group, kind) not in seen:
-                    seen.add((group, kind))
-                    yield kind, f"{url}/{one['name']}"
-
-
-@contextlib.contextmanager
-def connected(kubectl: list[str]) -> Iterator[Api]:
-    with tempfile.TemporaryDirectory(dir="/dev/shm") as folder:
-        command = ["timeout", "600", *kubectl, "proxy", f"--unix-socket={folder}/api"]
-        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as proxy:
-            try:
-                said = "kubectl has ended"
-                for said in proxy.stdout or ():
-                    if said.startswith("Starting to serve"):
-                        yield Api(f"{folder}/api")
-                        return
-                raise Unreadable(said.strip())
-            finally:
-                proxy.terminate()
+def stored_kinds(api: Api, place: Place) -> Iterator[tuple[str, str]]:
+    """The name and the URL of each kind that is stored. A group lists its preferred version first."""
+    seen = set()
+    versions = [one["groupVersion"] for group in api.get("/apis")["groups"] for one in group["versions"]]
+    for version in ["v1", *versions]:
+        group = version.rpartition("/")[0]
+        resources: list[Json] = []
+        url = f"/apis/{version}" if group else "/api/v1"
+        with place.reading(f"the API {version}", place=KUBERNETES):
+            resources = api.get(url)["resources"] if group not in RECORDS else []
+        for one in resources:
+            kind = one["kind"] if BUILT_IN.fullmatch(group) else f"{one['kind']}.{group}"
+            if {"list", "create"} <= set(one["verbs"]) and kind not in RECORDS and (group, kind) not in seen:
+                seen.add((group, kind))
+                yield kind, f"{url}/{one['name']}"
 
 
 def whereabouts(volume: Json) -> dict[str, str]:
@@ -244,7 +187,7 @@ def read(place: Place) -> None:
         return
     objects = []
     with connected(kubectl) as api:
-        kinds = list(api.kinds(place))
+        kinds = list(stored_kinds(api, place))
         server = place.add("server", "Kubernetes", place=KUBERNETES, isPeripheral=True)
         for kind, url in kinds:
             if time.monotonic() > place.deadline:

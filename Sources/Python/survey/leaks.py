@@ -11,6 +11,7 @@ import time
 from collections import defaultdict
 from collections.abc import Iterator
 
+import cluster_api
 import kubernetes
 import manifests
 from place import KUBERNETES, POD_SUFFIX, Json, Place, TimedOut
@@ -68,8 +69,8 @@ class Search:
             self.text(f"{self.place.name}: journal", b"".join(self.place.lines(["journalctl", "--all", "-qo", "cat"])))
 
     def objects(self, kubectl: list[str]) -> None:
-        with kubernetes.connected(kubectl) as api:
-            for kind, url in list(api.kinds(self.place)):
+        with cluster_api.connected(kubectl) as api:
+            for kind, url in list(kubernetes.stored_kinds(api, self.place)):
                 for one in api.get(url)["items"] or []:
                     self.text(f"{KUBERNETES}: {kind} {POD_SUFFIX.sub('', manifests.name_of(one))}", contents(kind, one))
 
@@ -88,5 +89,5 @@ def read_machine(place: Place) -> None:
 
 
 def read_cluster(place: Place) -> None:
-    if (search := Search(place)).names and (kubectl := kubernetes.find_kubectl()):
+    if (search := Search(place)).names and (kubectl := cluster_api.find_kubectl()):
         search.objects(kubectl)

@@ -1,6 +1,5 @@
 """What only a lab shows of everyday commits. Tests/Swift/Judges/Recordings/everyday.yml has their verdicts."""
 
-import re
 from pathlib import Path
 
 import office_changes

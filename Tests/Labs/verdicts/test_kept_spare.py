@@ -15,8 +15,8 @@ OFFICE = Path(__file__).parent / "office"
 SPARE = "a spare for the next command"
 
 
-def wait_for(find):
-    deadline = time.monotonic() + 300
+def wait_for(find, seconds=300):
+    deadline = time.monotonic() + seconds
     while not (found := find()):
         assert time.monotonic() < deadline
         time.sleep(0.1)
@@ -46,6 +46,12 @@ class Desk:
         leases = [json.loads(file.read_text() or "{}") for file in self.runs.glob("leases/*.json")]
         return [lease["owner"]["pid"] for lease in leases if lease.get("purpose") == SPARE]
 
+    def down(self):
+        """Fails if anything is left. The keeper of a used spare may still be removing it."""
+        printed, _ = self.project.start("down", **self.variables).communicate()
+        wait_for(lambda: not self.leftovers(), seconds=60)
+        return printed
+
     def leftovers(self):
         own = [pid for pid in Path("/proc").glob("[0-9]*") if str(self.runs) in command_line(pid)]
         return own + [*self.runs.glob("s-*"), *self.runs.glob("spares/*"), *self.temporary.glob("drillctl-tmp-*")]
@@ -63,7 +69,7 @@ def desk(new_project):
     with tempfile.TemporaryDirectory(dir="/var/tmp") as runs, tempfile.TemporaryDirectory(dir="/var/tmp") as temporary:
         desk = Desk(new_project(OFFICE), runs, temporary)
         yield desk
-        desk.project.start("down", **desk.variables).communicate()
+        desk.down()
 
 
 @pytest.mark.lab(minutes=4)
@@ -75,7 +81,7 @@ def test_a_spare_gives_the_verdict_of_a_new_lab_and_the_next_base_is_taken_over(
         assert (cold["result"], cold["cause"]) == (warm["result"], warm["cause"]) == expected
         assert "spareSeconds" not in cold["sandbox"] and "spareSeconds" in warm["sandbox"]
         if expected[0] == "failed":
-            assert "the spare lab is down" in desk.drillctl("down") and not desk.leftovers()
+            assert "the spare lab is down" in desk.down()
     assert printed.index("column customers.email") < printed.index("no verdict yet") < printed.index("running job")
 
     desk.project.edit("site.yml", "- hosts", f"# {uuid.uuid4()}\n- hosts")
@@ -104,5 +110,4 @@ def test_a_killed_spare_leaves_nothing(desk, moment):
 
     case, _ = desk.apply("cascade")
     assert case["result"] == "failed"
-    desk.drillctl("down")
-    assert not desk.leftovers()
+    assert "the spare lab is down" in desk.down()

@@ -49,7 +49,8 @@ def comparison():
 
 
 def sources():
-    return {file.name.removesuffix(".py"): file.read_text() for file in READERS.glob("[a-z]*.*")}
+    files = [*READERS.glob("[a-z]*.*"), READERS.parent / "components/cluster_api.py"]
+    return {file.name.removesuffix(".py"): file.read_text() for file in files}
 
 
 class Machine(Isolation):

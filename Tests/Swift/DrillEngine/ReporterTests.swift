@@ -54,10 +54,10 @@ struct ReporterTests {
     }
 
     @Test(arguments: [
-        ("settling", "settling … (1 min 05 s in all)"),
+        ("settling", "settling … (14 s in all)"),
         (
             "provision again … 42 s so far; no pod",
-            "provision again … 42 s in this step; no pod (1 min 05 s in all)"
+            "provision again … 42 s in this step; no pod (14 s in all)"
         ),
     ])
     func `a long silence is broken with the phase, and each time has its label`(phase: String, said: String)
@@ -69,7 +69,7 @@ struct ReporterTests {
             _ = written.take()
             reporter.tick(at: .now + Reporter.longestSilence)
             // A busy host may add seconds.
-            #expect(written.take().replacing(/1 min \d+ s/, with: "1 min 05 s") == "Seal / one: \(said)\n")
+            #expect(written.take().replacing(/\(\d+ s in/, with: "(14 s in") == "Seal / one: \(said)\n")
         }
     }
 

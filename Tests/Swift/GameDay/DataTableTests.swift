@@ -7,14 +7,14 @@ struct DataTableTests {
 
     private static func row(
         _ data: String = "db: database erp", _ gap: DataTable.Gap? = nil, every hours: Double? = nil,
-        budget: Double? = nil, isOnStandIn: Bool = false, isRestored: Bool = true
+        budget: Double? = nil, isOnStandIn: Bool = false
     ) -> DataTable.Row {
         var row = DataTable.Row(
-            data: data, savedBy: "-", copyIsOn: "-", restoredIn: "-", gap: gap, pause: hours.map { $0 * hour }
+            data: data, savedBy: "-", copyIsOn: "-", restoredIn: "-", defects: gap.map { [$0] } ?? [],
+            pause: hours.map { $0 * hour }
         )
         row.lossBudget = budget.map { $0 * hour }
         row.isOnStandIn = isOnStandIn
-        row.isRestored = isRestored
         return row
     }
 
@@ -44,7 +44,7 @@ struct DataTableTests {
     @Test(arguments: [
         row("a: /srv", .notSaved), row("a: /srv", .notKnown), row("a: /srv", .savedInPart("/srv/[1]")),
         row("a: /srv", .onSameMachine), row("a: /srv", .inSameStorage), row("a: /srv", .notScheduled),
-        row(every: 48), row(every: 24, isRestored: false),
+        row(every: 48), row("a: /srv", .notRestored, every: 24),
     ])
     func `the advised entry accepts its gap, and no entry without the gap does`(row: DataTable.Row) throws {
         let entry = try #require(table(row).footnotes.last?.firstMatch(of: /\{"(.*)": YOUR/)).1
@@ -90,13 +90,22 @@ struct DataTableTests {
         #expect(gaps(unsaved, Self.row(every: 24)) == ["db: database erp"])
     }
 
-    @Test func `a drill of any lab must restore what a job saves`() {
-        let saved = Self.row(every: 24, isRestored: false)
-        #expect(table(saved).footnotes[0] == "gap: db: database erp: no drill restores what its job saves")
-        #expect(table(Self.row("a: /srv", isRestored: false)).result == .passed, "the plays install it")
-        let erp = "pi1: database erp"
-        #expect(gaps(Self.row(erp, .notSaved, isOnStandIn: true), saved).isEmpty)
-        #expect(gaps(Self.row(erp, .notSaved, isOnStandIn: true, isRestored: false), saved) == [saved.data])
+    @Test func `an accepted gap hides no other gap of the same data`() {
+        let nearby = "a: /srv: no copy outlives its volume and its machine"
+        let tables = [24, 720].map {
+            table(Self.row("a: /srv", .onSameMachine, every: $0), accepting: nearby)
+        }
+        #expect(tables.map(\.result) == [.passed, .failed])
+        #expect(tables[1].footnotes[0].hasPrefix("gap: a: /srv: its copy can be 30 days old"))
+    }
+
+    @Test func `the settings of one lab hold for the job of another`() {
+        var unsaved = Self.row("pi1: database erp", .notSaved, isOnStandIn: true)
+        let servers = table(Self.row("db: database erp", .onSameMachine, every: 24), of: "servers")
+        let apps = table(unsaved, of: "apps", accepting: "pi1: database erp: no job saves it")
+        #expect(DataTable.joined([apps, servers]).map(\.result) == [.passed, .passed])
+        unsaved.statedPause = Self.hour
+        #expect(gaps(unsaved, Self.row(every: 24)) == ["db: database erp"])
     }
 
     @Test func `a job for other data closes no gap`() {

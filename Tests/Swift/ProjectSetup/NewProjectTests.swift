@@ -43,6 +43,12 @@ struct NewProjectTests {
                 == "sandbox")
     }
 
+    /// Foundation gives an empty path for it.
+    @Test func `a current folder that was deleted is an error`() {
+        let error = #expect(throws: DrillError.self) { try Checkout(from: "", environment: [:]) }
+        #expect(error?.what == "the current folder has been deleted")
+    }
+
     @Test func aSecondLabJoinsTheMapAndTheGate() async throws {
         let repository = try UsersRepository()
         try await repository.initialize()

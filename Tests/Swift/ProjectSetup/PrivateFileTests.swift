@@ -98,6 +98,20 @@ struct PrivateFileTests {
         #expect(try repository.text("drills/sandbox/stand-ins.yml").contains("smtp_password: stand-in-for-"))
     }
 
+    @Test func `a file of variables that is decrypted at the moment is not read, wherever it lies`()
+        async throws
+    {
+        let play = Self.play.replacing("  tasks:", with: "  vars_files: [secrets.yml]\n  tasks:")
+        let repository = try UsersRepository(with: [
+            "secrets.yml": "$ANSIBLE_VAULT;1.1;AES256\n00\n", "site.yml": play,
+        ])
+        try repository.write(Self.variables, to: "secrets.yml")
+        try await repository.initialize()
+        #expect(try leaks(in: repository) == ["secrets.yml"])
+        let tree = try WorkingTree(of: repository.path)
+        #expect(["MARKER-1", "smtp_password", "nowhere"].map(tree.hasUncommitted) == [true, false, false])
+    }
+
     @Test func `the lab gets no filtered variables, and charts are drafted without any filtered file`() throws
     {
         let files = ["web/secret ä.yaml", "roles/web/vars/secret.json", "vars/image.tar"]

@@ -11,6 +11,14 @@ struct ScheduledJobTests {
         #expect(ScheduledJob.night(of: jobs).map(\.name) == ["upload", "dump", "copy", "pack", "upload"])
     }
 
+    @Test func `a private argument is in neither the name of a job nor its draft`() {
+        let job = ScheduledJob(
+            .init(name: "/etc/cron.d/a: dump Hunter2", time: "0 4", command: "dump Hunter2"), on: "db")
+        let hidden = job.withoutArgument { $0 == "Hunter2" }
+        #expect(hidden.name == "dump" && hidden.yaml.contains("TODO") && !hidden.yaml.contains("Hunter2"))
+        #expect(job.withoutArgument { _ in false }.yaml == job.yaml)
+    }
+
     private func jobs(_ schedules: [String], on machine: String? = "box") async throws -> [ScheduledJob] {
         try await ScheduledJob.withTimetables(
             schedules.map { ScheduledJob(.init(name: "a", time: "", schedule: $0), on: machine) })

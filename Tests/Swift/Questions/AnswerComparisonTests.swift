@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import Surveys
 import Testing
@@ -13,6 +14,18 @@ struct AnswerComparisonTests {
 
     private func differences(_ base: [Answer], _ now: [Answer]) -> [AnswerDifference] {
         AnswerComparison(of: round(now), with: BaseAnswers(round(base))).differences
+    }
+
+    @Test(arguments: [
+        ("status 200", "status 200"),
+        ("status 404 after a redirect to /reset/Zq", "status 404 after a redirect to [withheld]"),
+    ])
+    func `evidence does not keep where a page has redirected to`(said: String, kept: String) {
+        var page = answer(.page)
+        page.said = said
+        var answers = Answers()
+        answers.add(.init(answers: [page], unasked: [], ways: nil, chosen: "", view: ""))
+        #expect(answers.all.map(\.said.withoutQuotes) == [kept])
     }
 
     private func answer(

@@ -46,8 +46,10 @@ package struct Reboot: Phase {
     }
 
     /// Starts the lab again with `restart`, and repeats the checks of its health, the fault, the writes and the survey.
+    ///
+    /// - Parameter checksWrites: False if a later call checks them.
     package func check(
-        _ system: any RunningLab, in lab: CaseContext, _ record: inout CaseRecord,
+        _ system: any RunningLab, checksWrites: Bool = true, in lab: CaseContext, _ record: inout CaseRecord,
         after restart: (inout CaseRecord) async throws -> Void
     ) async throws {
         try await namingBoot(in: &record) { record in
@@ -59,8 +61,10 @@ package struct Reboot: Phase {
                 _ = try await settling?.expectation?()
             }
             try await settling?.awaitEndOfFault(in: lab, &record)
-            try await lab.run([ReadBack(occasion: .booted)], filling: &record)
-            try await failCaseOnError(in: lab, record) { try await LedgerClients.write(to: system) }
+            if checksWrites {
+                try await lab.run([ReadBack(occasion: .booted)], filling: &record)
+                try await failCaseOnError(in: lab, record) { try await LedgerClients.write(to: system) }
+            }
             try await Survey(settling: timeout).run(in: lab, &record)
         }
     }

@@ -19,6 +19,8 @@ package struct BaseStudy: Sendable {
     private let lab: QuietRunMaker
 
     private let say: @Sendable (String) -> Void
+    /// Whether nobody waits for the study, so that its quiet run may go on for the changes that fail.
+    package var isInAdvance = false
 
     package init(of fixture: DrillFixture, label: CaseLabel) {
         let mayReboot = fixture.environment.profile.skipRestart == nil
@@ -102,6 +104,12 @@ package struct BaseStudy: Sendable {
         if bootRun != nil, !hasBootFailed { try await answers.confirm(in: system) }
         await quietRuns.keep(answers)
         known.answers = answers
+
+        if isInAdvance, !hasBootFailed, answers.leavesNoTrace {
+            for stage in quietRuns.preparedPlan.stages where stage.seconds > 0 {
+                _ = try await quietRuns.keep(quietRunner.complete(stage))
+            }
+        }
 
         // 5. Run the scheduled jobs. They come late, because they may change the lab.
         if !hasBootFailed, known.savedByJobs == nil {

@@ -89,5 +89,8 @@ package struct ScratchSandbox: Sendable {
         return failure + causes.map { " (\($0))" }.joined()
     }
 
-    package func redact(_ text: String) -> String { journal.redact(text.withoutQuoteMarks) }
+    package func redact(_ text: String) -> String { redactKeepingQuotes(text.withoutQuoteMarks) }
+
+    /// For a text that may reach a report, which needs the marks to drop the quotes.
+    package func redactKeepingQuotes(_ text: String) -> String { journal.redact(text) }
 }

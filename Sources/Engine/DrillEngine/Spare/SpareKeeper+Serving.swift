@@ -14,11 +14,13 @@ extension SpareKeeper {
         var lab = lab
         lab.settings.usesSpares = false
         guard try await announce(lab.builder(), in: lab.runs) else { return }
-        let lender = Lender(folder: folder)
+        let lender = Lender(keeper: self)
         try await withThrowingTaskGroup(of: Void.self) { [lab] group in
             group.addTask { try await lender.run(lab.prepare(), study: study) }
             group.addTask {
-                try await lender.waitUntilInTheWay(in: lab.runs)
+                while await !lab.runs.isRoomWanted() || isClaimed {
+                    try await Task.sleep(for: .milliseconds(250))
+                }
                 lab.say("another lab needs the room")
             }
             defer { group.cancelAll() }
@@ -29,32 +31,32 @@ extension SpareKeeper {
 
 /// The keeper's own side of a loan.
 private actor Lender {
-    private let folder: String
+    private let keeper: SpareKeeper
     private let spare = SpareSandbox(purpose: "a spare for the next command")
+    private var studying: Task<Void, Never>?
     private var isStudied = false
     private var isReady = false
-    private var hasLent = false
 
-    init(folder: String) { self.folder = folder }
-
-    func waitUntilInTheWay(in runs: RunFolders) async throws {
-        while await !runs.isRoomWanted() || hasLent { try await Task.sleep(for: .milliseconds(250)) }
-    }
+    init(keeper: SpareKeeper) { self.keeper = keeper }
 
     /// The study goes on while the spare is used, since its borrower needs the results.
     func run(_ fixture: DrillFixture, study: @escaping SpareKeeper.Study) async throws {
         let hasRoomForBoth = try await fixture.builder.hasRoom(for: 2, of: fixture.checkpoint)
-        async let _: Void = complete(study, of: fixture)
-        do { try await keepSpare(of: fixture, atOnce: hasRoomForBoth) } catch {
-            await spare.discard()
-            throw error
+        studying = Task {
+            // A failure shows again in the command that needs the study, and is explained there.
+            try? await study(fixture) { await self.giveWayToSpare() }
+            isStudied = true
         }
-    }
-
-    private func complete(_ study: SpareKeeper.Study, of fixture: DrillFixture) async {
-        // A failure shows again in the command that needs the study, and is explained there.
-        try? await study(fixture) { await giveWayToSpare() }
-        isStudied = true
+        var failure: (any Error)?
+        do {
+            if let request = try await awaitRequest(for: fixture, startsAtOnce: hasRoomForBoth) {
+                try await answer(request, of: fixture)
+            }
+        } catch { failure = error }
+        studying?.cancel()
+        await spare.discard()
+        await studying?.value
+        if let failure { throw failure }
     }
 
     private func giveWayToSpare() async {
@@ -62,37 +64,47 @@ private actor Lender {
         while !isReady, (try? await Task.sleep(for: .milliseconds(250))) != nil {}
     }
 
-    private func keepSpare(of fixture: DrillFixture, atOnce: Bool) async throws {
-        let checkpoint = fixture.checkpoint
-        var isWanted = checkpoint.virtualization == nil
-        while await spare.isThere || isWanted || !isStudied {
-            if isWanted, atOnce || isStudied {
-                await spare.prepare(checkpoint, of: fixture.environment.profile, by: fixture.builder)
+    /// Returns nil once there is nothing left to do or to lend.
+    private func awaitRequest(for fixture: DrillFixture, startsAtOnce: Bool) async throws -> SpareKeeper
+        .Request?
+    {
+        var isWanted = fixture.checkpoint.virtualization == nil
+        var lastUnclaimed = ContinuousClock.now
+        // A command that has claimed the spare asks for it at once, unless it has died.
+        while await spare.isThere || isWanted || !isStudied, .now < lastUnclaimed + .seconds(10) {
+            if isWanted, startsAtOnce || isStudied {
+                await spare.prepare(fixture.checkpoint, of: fixture.environment.profile, by: fixture.builder)
                 isWanted = false
             }
             if !isReady, await spare.isReady {
                 isReady = true
                 fixture.environment.say("the spare is ready")
             }
-            if let request = SpareKeeper.Request.take(from: folder) {
-                isWanted = false
-                if request.question != checkpoint.entry.path { await spare.discard() }
-                if let taken = await spare.take() { return try await lend(taken, on: request) }
-                request.answer(nil)
-            }
+            if let request = SpareKeeper.Request.take(from: keeper.folder) { return request }
+            if !keeper.isClaimed { lastUnclaimed = .now }
             try await Task.sleep(for: .milliseconds(50))
         }
+        return nil
     }
 
-    /// Waits until the borrower has closed the sandbox or has died, and then removes it.
-    private func lend(_ taken: SpareSandbox.Taken, on request: SpareKeeper.Request) async throws {
-        hasLent = true
+    /// Lends the spare if there is a good one, and waits until the command needs nothing more.
+    private func answer(_ request: SpareKeeper.Request, of fixture: DrillFixture) async throws {
+        func wait(while isNeeded: () -> Bool) async throws {
+            while isNeeded(), request.asker.isAlive {
+                // The command may hold the room that the study waits for. It then makes the rest by itself.
+                if try await fixture.builder.waiting() > 0 { studying?.cancel() }
+                try await Task.sleep(for: .milliseconds(100))
+            }
+        }
+        if request.question != fixture.checkpoint.entry.path { await spare.discard() }
+        guard let taken = await spare.take() else {
+            request.answer(nil)
+            return try await wait { !isStudied }
+        }
         try await taken.sandbox.closing { sandbox in
             request.answer(
                 .init(sandbox: try await sandbox.lend(), reading: taken.reading, began: taken.began))
-            while sandbox.namespace.isOpen, request.asker.isAlive {
-                try await Task.sleep(for: .milliseconds(100))
-            }
+            try await wait { sandbox.namespace.isOpen }
         }
     }
 }

@@ -28,6 +28,8 @@ package struct SpareKeeper: Codable, Sendable {
 
     private var record: String { "\(folder)/keeper.json" }
 
+    var isClaimed: Bool { !FileManager.default.fileExists(atPath: record) }
+
     private static func folder(in runs: RunFolders) -> String { "\(runs.root)/spares" }
 
     /// Makes this process a keeper; ``withdraw()`` must follow.
@@ -96,9 +98,10 @@ package struct SpareKeeper: Codable, Sendable {
 
     /// Takes over its spare sandbox, even if that is still starting; nil if it has none, or another case was first.
     func take(for fixture: DrillFixture) async -> SpareSandbox.Taken? {
-        guard fixture.checkpoint.virtualization == nil, unlink(record) == 0 else { return nil }
+        guard fixture.checkpoint.virtualization == nil, !isClaimed else { return nil }
         var loan: Loan?
         let sandbox = try? await fixture.builder.borrow(fixture.checkpoint) {
+            guard unlink(record) == 0 else { return nil }
             loan = try await Request.send(
                 fixture.checkpoint.entry.path, in: folder, to: process, within: .seconds(600))
             return loan?.sandbox

@@ -32,7 +32,8 @@ extension DrillEnvironment {
     /// time.
     package func leaveSpares(_ labs: [SpareLab]) {
         // A spare on VMs cannot be handed to another process, but a next base can still be built and studied.
-        let useful = provider.capabilities.contains(.ownKernel) ? labs.filter { $0 == .nextBase } : labs
+        let hasVMs = provider.capabilities.contains(.ownKernel)
+        let useful = hasVMs ? labs.filter { $0 == .nextBase } : labs
         guard settings.usesSpares, !useful.isEmpty else { return }
         let keepers = useful.enumerated().compactMap { number, lab in
             try? DetachedProcess.start(
@@ -40,8 +41,7 @@ extension DrillEnvironment {
         }
         for keeper in keepers { _ = try? keeper.output.readToEnd() }
         guard !keepers.isEmpty else { return }
-        say(
-            "a spare lab waits 15 min for your next command; `drillctl down` ends it, and DRILL_SPARE=0 starts none"
-        )
+        let work = hasVMs ? "your next base is being built" : "a spare lab waits 15 min for your next command"
+        say("\(work); `drillctl down` ends it, and DRILL_SPARE=0 starts none")
     }
 }

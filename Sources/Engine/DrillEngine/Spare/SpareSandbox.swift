@@ -111,7 +111,7 @@ package actor SpareSandbox {
         // A survey in progress must have stopped before the caller uses the sandbox.
         await readingTask?.value
         guard let system = restored else { return nil }
-        guard await system.isStillHealthy() else {
+        guard await system.answersAllProbes() else {
             await system.sandbox.close()
             return nil
         }
@@ -126,5 +126,15 @@ package actor SpareSandbox {
         readingTask.take()?.cancel()
         latestReading = nil
         return restoringTask.take()
+    }
+}
+
+extension RunningLab {
+    /// A quick health check: it asks all probes at once, and has nothing refreshed.
+    fileprivate func answersAllProbes() async -> Bool {
+        await withTaskGroup(of: Bool.self) { group in
+            for probe in probes { group.addTask { (try? await probe.check()) != nil } }
+            return await group.allSatisfy(\.self)
+        }
     }
 }

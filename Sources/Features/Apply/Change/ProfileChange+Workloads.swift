@@ -32,7 +32,8 @@ extension ProfileChange {
     }
 
     package func objects(on place: String?, in sandbox: Sandbox) async throws -> ClusterObjects {
-        let command = Python.command(running: Python.Components.cluster_objects, importing: ["workloads"])
+        let command = Python.command(
+            running: Python.Components.cluster_objects, importing: ["cluster_api", "workloads"])
         let printed = try await before.testbed(in: sandbox)
             .output(
                 of: command + [before.gitOps == nil ? "own" : "built-in"], on: place, timeout: .seconds(60))

@@ -58,7 +58,8 @@ extension WorkloadReading {
     package init(in testbed: Testbed) async throws {
         for place in [String?.none] + testbed.sandbox.machines.keys.sorted() {
             let printed = try await testbed.output(
-                of: ["python3", "-IS", "-"], on: place, input: Python.Components.workloads,
+                of: Python.command(running: Python.Components.workloads, importing: ["cluster_api"]),
+                on: place,
                 timeout: .seconds(60))
             guard let reading = try JSONDecoder().decode(Self?.self, from: Data(printed.utf8)) else {
                 continue

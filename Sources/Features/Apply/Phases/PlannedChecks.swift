@@ -58,15 +58,17 @@ struct ForgetOldAnswers: Phase {
     }
 }
 
-/// Surveys the lab once more, if the jobs or a wait have come after the last survey.
+/// Checks the data once more, if the jobs or a wait have come after the last survey.
 struct SurveyAgain: Phase {
     let cause = Verdict.Cause.survey
     let change: ProfileChange
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
-        guard record.survey?.readings.isEmpty == false, record.rebooted == nil,
-            record.crashes.didWait || record.change?.savedAfter?.jobs.isEmpty == false
-        else { return }
-        try await Survey(settling: change.settling).run(in: lab, &record)
+        guard record.survey?.readings.isEmpty == false, record.rebooted == nil else { return }
+        if record.hasRestarted {
+            try await Reboot(timeout: change.settling).check(lab.system, in: lab, &record) { _ in }
+        } else if record.crashes.didWait || record.change?.savedAfter?.jobs.isEmpty == false {
+            try await Survey(settling: change.settling).run(in: lab, &record)
+        }
     }
 }

@@ -55,7 +55,9 @@ struct ReplacePods: Phase {
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
         guard !deployments.isEmpty else { return }
         lab.say("replacing the pods of \(deployments.inWords), to check that the change survives a restart")
-        try await Reboot(timeout: change.settling).check(lab.system, in: lab, &record) { record in
+        // The jobs follow, and ``SurveyAgain`` checks the writes after them.
+        try await Reboot(timeout: change.settling).check(lab.system, checksWrites: false, in: lab, &record) {
+            record in
             try await lab.replacePods(of: deployments, in: change, &record)
             record.change?.renewed = deployments
         }

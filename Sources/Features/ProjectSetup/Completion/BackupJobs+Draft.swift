@@ -1,6 +1,7 @@
 import Basics
 import DrillEngine
 import DrillLab
+import DrillManifest
 import FaultsAndProbes
 import JobWatching
 import Provisioning
@@ -30,13 +31,14 @@ extension BackupJobs {
         for one in stores { _ = try? await lab.run(one.store.prepare, of: one.store) }
         try await Self.markAsEdited(in: survey, of: lab)
         let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey, byHand: byHand)
+            .map { $0.withoutArgument { profile.manifest.files.tree?.hasUncommitted(text: $0) == true } }
         try await self.init(running: found, in: lab, of: sandbox, survey: survey, stores: stores, ends: nil) {
             number, job in
             Reporter.shared.tell("running job \(number) of \(found.count): \(job.name)")
             await lab.write(number, to: stores)
         }
         coverage.installed = try InstalledFiles(in: sandbox).atBuild()
-        coverage.idleJobs = coverage.idleJobs.map(scratch.redact)
-        coverage.remarks = coverage.remarks.map(scratch.redact)
+        coverage.idleJobs = coverage.idleJobs.map(scratch.redactKeepingQuotes)
+        coverage.remarks = coverage.remarks.map(scratch.redactKeepingQuotes)
     }
 }

@@ -1,3 +1,4 @@
+import Basics
 import DrillEngine
 import DrillLab
 import DrillManifest
@@ -182,7 +183,7 @@ struct SectionTrials {
         }
         let withoutJob = Outcome.none(
             "it restores \(draft.subjects.inWords), but no job writes its backup; "
-                + jobs.idleJobs.map { "the job \($0); " }.joined()
+                + jobs.idleJobs.map { "the job \($0.withoutQuoteMarks); " }.joined()
                 + "next: add a cron job, a timer or a CronJob, \(Self.again)"
         )
         if let retry {

@@ -101,7 +101,7 @@ private struct WrongNumbers: VisitFinding {
     var detail: String? {
         let more = count > 1 ? ", and so do \((count - 1).counting("more line"))" : ""
         return
-            "differ for the same row of `\(first.row.table)`: `\(first.before)` is now `\(first.now)`\(more)"
+            "differ for the same row of `\(first.row.table)`: `\(first.before.asQuote)` is now `\(first.now.asQuote)`\(more)"
     }
 }
 

@@ -25,7 +25,9 @@ package struct QuietRun: Codable, Sendable {
         package var seconds = 0
 
         /// The simplest plan, which all cases of a lab share.
-        package static func plain(restarts: Bool, seconds: Int = 0) -> Plan { Plan(restarts: restarts, seconds: seconds) }
+        package static func plain(restarts: Bool, seconds: Int = 0) -> Plan {
+            Plan(restarts: restarts, seconds: seconds)
+        }
 
         package static let newPods = Plan(replacesPods: true)
 

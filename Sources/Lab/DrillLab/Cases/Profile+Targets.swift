@@ -30,6 +30,7 @@ extension Profile {
         package let targets: Targets
         package let backup: [BackupStep]
         package let losesWritesSinceBackup: Bool
+        package let hasRealBackups: Bool
     }
 
     package var caseOutlines: [CaseOutline] {
@@ -37,7 +38,7 @@ extension Profile {
             CaseOutline(
                 drill: one.declared.drill, name: one.declared.name, targets: one.targets,
                 backup: one.backup.compactMap(BackupStep.init),
-                losesWritesSinceBackup: one.losesWritesSinceBackup)
+                losesWritesSinceBackup: one.losesWritesSinceBackup, hasRealBackups: !one.realBackups.isEmpty)
         }
     }
 

@@ -24,7 +24,7 @@ extension DataCoverage {
                 )
             }
         }
-        let triedJobs = Set(data.parts.filter { !restores(of: $0).isEmpty }.flatMap { savers(of: $0).jobs })
+        let tried = Set(data.parts.flatMap { jobsTried(by: restores(of: $0), on: $0) })
         for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
             if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
             if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }
@@ -39,10 +39,9 @@ extension DataCoverage {
             let stated = production.backupEvery?.seconds
             let foreign = cases.filter { one in !restores.contains { $0.outline.drill == one.drill } }
                 .flatMap(\.backup)
-            var row = row(of: part, restores: restores, besides: foreign, statedPause: stated)
+            var row = row(of: part, restores: restores, besides: foreign, statedPause: stated, tried: tried)
             row.lossBudget = restores.compactMap { $0.allowedLoss(by: map) }.min()
             row.statedPause = stated
-            row.isRestored = !restores.isEmpty || !triedJobs.isDisjoint(with: savers(of: part).jobs)
             row.isOnStandIn =
                 profile.manifest.base != nil
                 && profile.manifest.machines.contains { row.data.hasPrefix("\($0.name): ") }
@@ -57,12 +56,22 @@ extension DataCoverage {
             acceptedGaps: production.acceptedGaps)
     }
 
+    /// The jobs whose copies of a part some cases restore, and those that carry these copies further.
+    private func jobsTried(by restores: [Restore], on part: LabData.Part) -> [Int] {
+        restores.flatMap { restore in
+            let outline = restore.outline
+            let run = jobs.filter { outline.backup.contains(where: $1.scheduled.isRun) }.keys
+            return withCarriers(outline.hasRealBackups ? savers(of: part).jobs : Array(run))
+        }
+    }
+
     /// - Parameters:
+    ///   - tried: The jobs of which a drill restores a copy.
     ///   - foreign: The backups of the drills that restore other data.
     ///   - statedPause: The manifest's `backupEvery`, which stands for the schedule of a job that the lab does not start.
     func row(
         of part: LabData.Part, restores: [Restore], besides foreign: [Profile.BackupStep],
-        statedPause: Double?
+        statedPause: Double?, tried: Set<Int>
     )
         -> DataTable.Row
     {
@@ -78,30 +87,32 @@ extension DataCoverage {
             if isInstalled(part) {
                 return .init(
                     data: data.title(of: part), savedBy: "the plays", copyIsOn: "-", restoredIn: restoredIn,
-                    gap: nil)
+                    defects: [])
             }
             let isKnown = isWatched(part)
             return .init(
                 data: data.title(of: part), savedBy: isKnown ? "nothing seen" : "not known",
                 copyIsOn: isKnown ? "-" : "not known", restoredIn: restoredIn,
-                gap: isKnown ? .notSaved : .notKnown)
+                defects: [isKnown ? .notSaved : .notKnown])
         }
         let chain = withCarriers(savers).compactMap { jobs[$0] }
-        let senders = chain.filter { !$0.places(outsideStorageOf: part, in: self).isEmpty }
+        func isSender(_ job: Int) -> Bool {
+            jobs[job]?.places(outsideStorageOf: part, in: self).isEmpty == false
+        }
+        let senders = withCarriers(savers).filter(isSender).compactMap { jobs[$0] }
         let nearby = chain.flatMap { $0.places(awayFrom: part) }
         let own = savers.compactMap { jobs[$0] }
-        let pauses = [own, senders].map { Self.longestPause(of: $0, stated: statedPause) }
+        // Only the copies that leave count, if any does.
+        let sent = savers.filter { withCarriers([$0]).contains(where: isSender) }
+        let counted = sent.isEmpty ? savers : sent
+        let pauses = ([counted.compactMap { jobs[$0] }] + (senders.isEmpty ? [] : [senders])).map {
+            Self.longestPause(of: $0, stated: statedPause)
+        }
         let isInPart = !readers.isEmpty && !missing.isEmpty
-        let gap: DataTable.Gap? =
-            if isInPart {
-                .savedInPart(missing.inWords)
-            } else if senders.isEmpty {
-                nearby.isEmpty ? .onSameMachine : .inSameStorage
-            } else if pauses.contains(nil) {
-                .notScheduled
-            } else {
-                nil
-            }
+        var defects: [DataTable.Gap] = isInPart ? [.savedInPart(missing.inWords)] : []
+        if senders.isEmpty { defects.append(nearby.isEmpty ? .onSameMachine : .inSameStorage) }
+        if pauses.contains(nil) { defects.append(.notScheduled) }
+        if tried.isDisjoint(with: withCarriers(counted)) { defects.append(.notRestored) }
         let names = own.map {
             $0.scheduled.name + ($0.scheduled.listed == nil ? " (nothing schedules it)" : "")
         }
@@ -113,7 +124,7 @@ extension DataCoverage {
             copyIsOn: chain.allSatisfy(\.places.isEmpty)
                 ? "not known"
                 : elsewhere.isEmpty ? "the same machine" : elsewhere.distinct.joined(separator: ", "),
-            restoredIn: restoredIn, gap: gap, pause: pauses.compactMap(\.self).max())
+            restoredIn: restoredIn, defects: defects, pause: pauses.compactMap(\.self).max())
     }
 
     /// Plays may also fill a claim or an app's own folder with sample data, which production's plays do not bring back.

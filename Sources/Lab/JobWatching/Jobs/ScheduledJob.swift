@@ -35,9 +35,9 @@ package struct ScheduledJob {
     /// The command that starts the job.
     let command: LabCommand
     /// The manifest action that runs the job, as YAML.
-    package let yaml: String
+    package private(set) var yaml: String
     /// The job's short name in the table of data.
-    package let name: String
+    package private(set) var name: String
     /// Nil if nothing schedules it.
     private(set) var listed: Listed?
     /// The runbook section that is followed instead of a command, for a manual backup.
@@ -191,6 +191,19 @@ extension ScheduledJob {
             command = LabCommand(CronJobRun(job.name).script)
             yaml = "{use: cronjob.run, cronJob: \(job.name)}"
         }
+    }
+
+    /// The same job without the argument in its name, if that is a private value, such as a decrypted password.
+    package func withoutArgument(if isPrivate: (String) -> Bool) -> ScheduledJob {
+        let words = name.split(separator: " ").map(String.init)
+        guard listed != nil, words.count == 2, isPrivate(words[1]) else { return self }
+        var job = self
+        job.name = words[0]
+        if yaml.contains(words[1]) {
+            job.yaml =
+                LabCommand("TODO: give the job \(words[0]) a name in its crontab", on: command.machine).yaml
+        }
+        return job
     }
 
     /// Its whole name, with its machine.

@@ -117,12 +117,21 @@ package struct InventoryCopy {
 
     /// The inventory with which to read the plays, and what a copy of the tree needs for it; it has no private value.
     package func forReadingPlays() throws -> (path: String, files: [String], texts: [String: String]) {
-        // Any file of variables may be decrypted at the moment.
-        let variables = tree.paths.filter { $0.has(anyOf: ["vars/", "defaults/"]) }
-        var texts = tree.uncommitted(among: variables).mapValues { $0 ?? "{}\n" }
+        // Any file of variables may be decrypted at the moment, and `vars_files` may name it wherever it lies.
+        let candidates = tree.paths.filter {
+            $0.has(anyOf: ["vars/", "defaults/"]) || $0.contains(/\.ya?ml$/)
+        }
+        var texts = tree.uncommitted(among: candidates).filter { file, _ in file != path && !isList(file) }
+            .mapValues { $0 ?? "{}\n" }
         guard !unshownFiles.isEmpty else { return (path, files, texts) }
         texts[substitute] = try Yams.serialize(node: production.document)
         return (substitute, [], texts)
+    }
+
+    /// Whether a file of YAML has plays or tasks, and so no variables of its own.
+    private func isList(_ file: String) -> Bool {
+        let text = HostFiles.text("\(tree.folder)/\(file)") ?? ""
+        return text.prefixMatch(of: /(?:[ \t]*(?:#.*|---.*)?\n)*+[ \t]*-\s/) != nil
     }
 
     /// The private variables whose values are in the text of a copy, with their lines.

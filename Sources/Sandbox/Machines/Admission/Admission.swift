@@ -64,7 +64,7 @@ struct Admission: Sendable {
                     if obstacle.ahead > 0 { try await Task.sleep(for: .seconds(min(obstacle.ahead, 10))) }
                     throw MachineError(obstacle.words)
                 }
-                return Slot(lock: request.lock)
+                return Slot(request)
             } catch let error as WaitError
                 where !error.hopeless && queue.requests(before: number) < before
             {
@@ -97,7 +97,11 @@ struct Admission: Sendable {
     /// How many sandboxes wait for a slot; one that asked now would come after them all.
     func waiting(ofOthers: Bool = false) async throws -> Int {
         try await queue.locked(before: .max) { all in
-            all.count { !$0.admitted && $0.since != nil && !(ofOthers && $0.process == queue.process) }
+            // The end of a spare would not help one that only waits for cores, in order to borrow it.
+            all.count {
+                !$0.admitted && $0.since != nil && $0.demand.memoryMB > 0
+                    && !(ofOthers && $0.process == queue.process)
+            }
         }
     }
 
@@ -145,12 +149,19 @@ extension RunFolders {
 
 /// The right to run one sandbox; given back when released, or when the process dies.
 final class Slot: Sendable {
-    private let lock: FileLock
+    private let request: SlotQueue.Request
 
-    fileprivate init(lock: FileLock) { self.lock = lock }
+    fileprivate init(_ request: SlotQueue.Request) { self.request = request }
+
+    /// Takes over the memory of a sandbox that runs already, and so needs no admission.
+    func inherit(memoryMB: Int) throws {
+        var larger = request
+        larger.entry.demand.memoryMB = memoryMB
+        try larger.note(isAdmitted: true)
+    }
 
     deinit { release() }
 
     /// Gives the slot back; the second time does nothing.
-    func release() { lock.remove() }
+    func release() { request.lock.remove() }
 }

@@ -21,7 +21,7 @@ struct SlotQueue: Sendable {
 
     /// A request that this process has made.
     struct Request: Sendable {
-        let entry: Entry
+        var entry: Entry
         let lock: FileLock
 
         func note(isAdmitted: Bool) throws {

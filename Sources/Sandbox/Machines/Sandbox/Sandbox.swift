@@ -26,7 +26,7 @@ public final class Sandbox: Sendable {
     /// What keeps its machines from filling the host's disk.
     package let diskWatch: DiskWatch
     let watching: Task<Void, Never>
-    private let claim: Claim
+    let claim: Claim
     private let isVacated = Atomic(false)
     /// Holds the cache entries that the sandbox was made from, so that they are not pruned while it exists.
     private let request: SiteRequest

@@ -2,7 +2,7 @@ package import Boundary
 
 /// What another process needs to use a running sandbox as its own.
 ///
-/// The lender keeps the lifeline, the folder and the memory's slot. When the borrower closes the sandbox, its processes
+/// The lender keeps the lifeline and the folder. When the borrower closes the sandbox, its processes
 /// end, and the lender removes the rest. The lender must also close it if the borrower dies.
 package struct SandboxLoan: Codable, Sendable {
     package struct Machine: Codable, Sendable {
@@ -24,6 +24,7 @@ extension Sandbox {
     /// Leaves the sandbox to another process; afterwards, this one may only close it.
     package func lend() async throws -> SandboxLoan {
         watching.cancel()
+        claim.slot?.release()
         // The borrower starts these again, since it changes their rules while it works.
         await service?.stop()
         let loans = try await askEveryMachine { try await ($0 as? any SharedKernelMachine)?.lend() }
@@ -42,6 +43,7 @@ extension CheckpointBuilder {
         let runtime = checkpoint.runtime
         // If this throws or returns nil, the slot is given back together with this value.
         let slot = try await Admission(runs: runs).acquire(memoryMB: 0, cores: runtime.busyCores(of: plan))
+        try slot.inherit(memoryMB: provider.memoryMB(of: plan))
         guard let loan = try await ask() else { return nil }
         let request = request(runtime, .checkpoint(checkpoint, .disks), purpose: "")
         let lease = Lease(id: loan.id, folder: runs.folder(of: loan.id), lock: nil)

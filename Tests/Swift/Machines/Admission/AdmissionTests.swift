@@ -45,6 +45,17 @@ import Testing
         #expect(try FileManager.default.contentsOfDirectory(atPath: "\(runs.root)/slots") == ["lock"])
     }
 
+    @Test func `a borrower is admitted beside its spare, and then has the spare's place`() async throws {
+        let pool = try pool(["DRILL_SANDBOXES": "1"])
+        let spare = try await pool.acquire(memoryMB: 3000, cores: 0)
+        let borrower = try await pool.acquire(memoryMB: 0, deadline: .seconds(20))
+        try borrower.inherit(memoryMB: 3000)
+        spare.release()
+        #expect(try await pool.obstacle(memoryMB: 3000, cores: 1) != nil)
+        borrower.release()
+        #expect(try await pool.obstacle(memoryMB: 3000, cores: 1) == nil)
+    }
+
     @Test func theSlotOfADeadProcessIsFree() async throws {
         let pool = try pool(["DRILL_SANDBOXES": "1"])
         let slot = "\(runs.root)/slots/1.json"
