@@ -24,6 +24,8 @@ for descriptor in /proc/self/fd/*; do
     [ "$number" -le 2 ] || [ "$number" = 255 ] || eval "exec $number>&-"
 done
 
+# strace would follow a spare lab, and wait for its end.
+export DRILL_SPARE=0
 status=0
 strace --follow-forks "${filter[@]}" -qq --decode-fds=path --pidns-translation --string-limit=4096 --signal=none \
     --trace=socket,socketpair,connect,bind,io_uring_setup,clone,clone3,fork,vfork,unshare,setns,execve \

@@ -10,6 +10,8 @@ say() { printf 'soak: %s\n' "$*" >&2; }
 die() { say "error: $*"; exit 1; }
 
 cd "$(dirname "$0")/../.."
+# Each run gets new labs, and leaves none.
+export DRILL_SPARE=0
 what=${1-} times=${2-}
 case "$what:$times" in runs:[1-9]* | kills:[1-9]*) ;; *) die "usage: soak.sh runs N | kills N" ;; esac
 filter='^Drills\.'${FILTER:+".*($FILTER)"}

@@ -45,6 +45,7 @@ def follow(prefix: str, release: str | None = None) -> None:
     unset = ("CI", "DRILL_PROFILE", "DRILL_ROOT", "DRILL_KEY", "DRILL_EVIDENCE")
     environment = {name: value for name, value in os.environ.items() if name not in unset}
     environment |= {"SOURCE": f"{prefix}/share/recovery-drills", "PATH": f"{prefix}/bin:{os.environ['PATH']}"}
+    environment["DRILL_SPARE"] = "0"
     for role in ("AUTHOR", "COMMITTER"):
         environment |= {f"GIT_{role}_NAME": "tutorial", f"GIT_{role}_EMAIL": "tutorial@example.org"}
     with (

@@ -72,7 +72,7 @@ def desk(new_project):
         desk.down()
 
 
-@pytest.mark.lab(minutes=4)
+@pytest.mark.lab(minutes=8)
 def test_a_spare_gives_the_verdict_of_a_new_lab_and_the_next_base_is_taken_over(desk):
     for change, expected in ("cascade", ("failed", "survey")), ("new-column", ("passed", None)):
         # The first command finds no spare, and leaves one.

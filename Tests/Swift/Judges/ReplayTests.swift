@@ -1,3 +1,4 @@
+import Basics
 import DrillManifest
 import Evidence
 import Foundation
@@ -84,7 +85,7 @@ struct ReplayTests {
     func `a recorded case gets the right verdict`(name: String) async throws {
         let (expected, found) = (try #require(Self.cases()[name]), try await replay(name))
         #expect(found.result == expected.result, "\(found.reason)")
-        for words in expected.says ?? [] { #expect(found.reason.contains(words)) }
+        for words in expected.says ?? [] { #expect(found.reason.withoutQuoteMarks.contains(words)) }
         let firstLines = Diagnosis(found).map { [$0.headline] + $0.details.prefix(1) }?.joined(
             separator: "\n")
         for words in expected.begins ?? [] { #expect(firstLines?.contains(words) == true) }

@@ -105,8 +105,9 @@ struct PrivateFileTests {
         let repository = try UsersRepository(with: [
             "secrets.yml": "$ANSIBLE_VAULT;1.1;AES256\n00\n", "site.yml": play,
         ])
+        try repository.commit()
         try repository.write(Self.variables, to: "secrets.yml")
-        try await repository.initialize()
+        _ = try await repository.project.describe(inventory: nil, runbook: nil)
         #expect(try leaks(in: repository) == ["secrets.yml"])
         let tree = try WorkingTree(of: repository.path)
         #expect(["MARKER-1", "smtp_password", "nowhere"].map(tree.hasUncommitted) == [true, false, false])

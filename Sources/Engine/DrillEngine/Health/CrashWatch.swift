@@ -63,6 +63,7 @@ struct CrashWatch: Sendable {
     private func secondsLeft(for service: Service) -> Double {
         let uptime = service.status?.state == .starting ? 0 : service.uptime
         guard isNew(service), let uptime else { return service.secondsUntilTrusted }
+        // A program that gives up on its database or its settings mostly does so after a timeout of up to 30 s.
         return max(service.secondsUntilTrusted, 30 - uptime)
     }
 }

@@ -15,7 +15,7 @@ extension QuietRuns {
             await cached(preparedPlan, freshFor: SpareSandbox.lifetime)?.isFresh != true,
             try await fixture.builder.hasRoom(for: 1, of: fixture.checkpoint)
         else { return }
-        try await fixture.environment.runs.inTurn(nameOfTurn(), waits: {}) {
+        try await fixture.environment.runs.inTurn(nameOfTurn()) {
             try await make(preparedPlan, in: .queue) { _ in true }
         }
     }

@@ -16,7 +16,7 @@ package actor SpareSandbox {
         let began: ContinuousClock.Instant
     }
 
-    /// Scheduled jobs run in the sandbox while it waits. So over time it differs from a lab that has just started.
+    /// Scheduled jobs run in the sandbox while it waits, so over time it differs from a lab that has just started.
     static let lifetime = Duration.seconds(900)
     /// A host that has slept for longer than this has woken its lab with expired leases and missed heartbeats.
     private static let longestPause = 5.0
@@ -101,7 +101,8 @@ package actor SpareSandbox {
     /// Gives the spare sandbox to the caller, who must close it; nil if there is none, or if it is outdated or unhealthy.
     func take() async -> Taken? {
         if isOutdated { await discard() }
-        let (reading, readingTask) = (latestReading, readingTask)
+        let reading = latestReading
+        let readingTask = readingTask
         guard let restoreTask = detachSpare() else { return nil }
         let restored = await withTaskCancellationHandler {
             await restoreTask.value

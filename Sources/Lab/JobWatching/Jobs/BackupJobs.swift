@@ -96,6 +96,7 @@ package struct BackupJobs {
         let watched = Dictionary(grouping: data.parts.flatMap(\.watchedFiles), by: \.machine)
             .mapValues { Set($0.map(\.path)) }.merging(more) { $0.union($1) }
         let idle = try await FileReads(of: found.isEmpty ? [:] : watched, in: lab)
+        // What services read by themselves in this time is not taken for the work of a job.
         let idleUntil = ContinuousClock.now + .seconds(found.isEmpty ? 0 : 2)
         var counts = await readCounts(of: stores)
         try await Task.sleep(until: idleUntil)

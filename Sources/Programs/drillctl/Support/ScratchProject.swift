@@ -75,7 +75,7 @@ struct ScratchProject {
         options.teardownSequence = [.gracefulShutDown(allowedDurationToNextStep: .seconds(60))]
         let ended = try await Subprocess.run(
             .path(FilePath(program)), arguments: Arguments(arguments),
-            // With CI set, `apply` leaves no build of its next base running.
+            // With CI set, `apply` leaves no spare lab running.
             environment: .inherit.updating([
                 "CI": "true",
                 "DRILL_ROOT": checkout.path, "DRILL_EVIDENCE": "\(folder)/evidence", "KEEP": nil,
