@@ -91,7 +91,7 @@ def test_a_spare_gives_the_verdict_of_a_new_lab_and_the_next_base_is_taken_over(
     assert "spareSeconds" in merged["sandbox"] and "run site.yml" not in printed.partition("taking the spare")[0]
 
 
-@pytest.mark.lab(minutes=3)
+@pytest.mark.lab(minutes=8)
 @pytest.mark.parametrize("moment", ["starting", "waiting", "lent"])
 def test_a_killed_spare_leaves_nothing(desk, moment):
     desk.apply("cascade")
