@@ -154,7 +154,7 @@ struct NamedDownloads {
             #expect(
                 try await lab.answered(attempts.map(\.attempt))
                     == Array(repeating: false, count: 2 * attempts.count))
-            try await sandbox.network.stop()
+            try await sandbox.network.stopProxy()
             let refused = AccessLog(proxy.log).record.entries.map { ($0.rule ?? $0.outcome, $0.requests) }
             #expect(
                 Dictionary(refused, uniquingKeysWith: +)
@@ -241,7 +241,7 @@ struct NamedDownloads {
                 ["ip", "address"], deadline: .seconds(30)
             ).text
             #expect(!addresses.contains(LabPlan.gateway) && !addresses.contains("10.1.1.1"))
-            try await lab.testbed.sandbox.network.stop()
+            try await lab.testbed.sandbox.network.stopProxy()
             #expect(try await lab.answered(ofDrills) == Array(repeating: false, count: 4))
         }
     }
