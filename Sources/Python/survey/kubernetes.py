@@ -200,7 +200,9 @@ def read(place: Place) -> None:
                 server["doubt"] = f"its objects of the kind {kind} could not be read"
         report(place, objects)
         with place.reading("the rights of its accounts", place=KUBERNETES):
-            own = {kind: f"{url.rpartition('/')[2]}.{kind.partition('.')[2]}" for kind, url in kinds if "." in kind}
+            # The API server lists the kinds of a group in any order.
+            custom = sorted(one for one in kinds if "." in one[0])
+            own = {kind: f"{url.rpartition('/')[2]}.{kind.partition('.')[2]}" for kind, url in custom}
             rbac.report(place, objects, own, functools.partial(review, place, api))
 
 
