@@ -1,11 +1,13 @@
 """A game day of two drills on the machines of the folder `faults`, which is stopped and goes on."""
 
 import re
+import shutil
 import signal
 import subprocess
 from pathlib import Path
 
 import pytest
+from charts_project import charts_project
 
 pytestmark = pytest.mark.lab(minutes=2)
 
@@ -52,3 +54,23 @@ def test_a_backup_must_leave_its_machine_as_often_as_the_loss_budget_says(new_pr
     project.edit(manifest, "  names: []\n", f"  names: []\n  acceptedGaps: {{{entry}}}\n")
     printed = project.drillctl("gameday")
     assert re.search("The backups +passed", printed) and "(The provider saves the disk.)" in printed
+
+
+@pytest.mark.lab(minutes=7)
+def test_a_job_of_the_playbooks_saves_a_database_of_the_cluster_and_vault_needs_one_too():
+    books = Path(__file__).parent / "books"
+    with charts_project() as project:
+        (project.place / "shop/chart/templates/backup.yaml").unlink()
+        project.commit_in("shop")
+        shutil.copytree(books, project.folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("drills"))
+        manifest = shutil.copytree(books / "drills/sandbox", project.folder / "drills/servers") / "profile.yml"
+        manifest.write_text(manifest.read_text().replace("drills/sandbox", "drills/servers"))
+        rows = re.sub(r"\| sandbox \|(?!.*Restore the books).*\n", "", (books / "RECOVERY_MAP.md").read_text())
+        (project.folder / "RECOVERY_MAP.md").write_text(rows.replace("| sandbox |", "| servers |"))
+        with (project.folder / "files/backup-books").open("a") as job:
+            job.write("/usr/sbin/runuser -u postgres -- pg_dumpall | gzip >/var/backups/books/all.sql.gz\n")
+        project.commit()
+        printed = project.drillctl("gameday", XDG_CONFIG_HOME=str(project.place))
+    assert "pi1: database shop is in the table of profile servers, as office: database shop." in printed
+    assert re.search("office: database shop +backup-books", printed) and "gap: pi1: database shop" not in printed
+    assert "gap: vault: server Vault" in printed
