@@ -59,7 +59,7 @@ def program_of(commit: str) -> str:
         print(f"bench: building {commit}, which takes some minutes", file=sys.stderr)
         clone(commit, folder)
         run(["swift", "build", "--build-system", "native", "--quiet"], folder, DRILLS_ONLY="1")
-    return str(folder / ".build/debug/drillctl")
+    return str((folder / ".build/debug/drillctl").resolve())
 
 
 def timed_lines(command: list[str], folder: Path, status: int = 0, **more: str) -> list[tuple[float, str]]:
