@@ -172,7 +172,8 @@ struct ChangeRun: Sendable {
         try await run(LogIn(change: change), TryWorkloads(change: change))
         guard variant != .appliedTwice else { return try await run(planned.watch, ReadBack()) }
 
-        try await run(askEarly, EarlyAnswer(open: planned.names), planned.watch, ReadBack())
+        try await run(askEarly, EarlyAnswer(open: planned.names), planned.watch, ReadBack(), ExplainRows())
+        if await runner.record.hasLostRows { return try await run(Ask(base: answers)) }
         try await runner.run(planned.jobsAndRestart, on: changedLab)
         try await run(TryWorkloads(change: change, isAfterRestart: true), askEarly, planned.watchPods)
         try await run(SurveyAgain(change: change), Ask(base: answers))

@@ -53,6 +53,14 @@ package struct QuietRunNeed: Sendable {
     }
 }
 
+extension CaseRecord {
+    /// Whether an applied change has left rows different that only a quiet run can still excuse.
+    package var hasOtherRows: Bool { change != nil && rules.flatMap { survey?.hasOtherRows(by: $0) } == true }
+
+    /// Whether the quiet runs have not excused them, so that no later check can alter the verdict.
+    package var hasLostRows: Bool { hasOtherRows && QuietRunNeed(of: self) == nil }
+}
+
 /// A survey after the recovery or the change, compared with the survey from before the fault or the change.
 private struct ComparedReading {
     private let record: CaseRecord

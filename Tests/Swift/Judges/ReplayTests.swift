@@ -99,6 +99,14 @@ struct ReplayTests {
         #expect(try await Self.record("charts-claim-name").hasFinalLoss)
     }
 
+    @Test func `altered rows end the checks only once a quiet run has not explained them`() async throws {
+        var record = try await Self.record("release-overwrites-cell")
+        #expect(record.hasLostRows)
+        record.survey?.readings[0].quietRuns = []
+        #expect(record.hasOtherRows && !record.hasLostRows)
+        #expect(try await !Self.record("release-ok-column").hasOtherRows)
+    }
+
     /// Up to version 1.9.0, a manifest with `schema: 3` set these keys to false, and both cases passed.
     @Test(arguments: ["apply-cascade", "new-key"])
     func `lost data fails a case that was recorded under schema 3`(name: String) async throws {

@@ -72,6 +72,21 @@ struct AskQuietRuns: Phase {
     }
 }
 
+/// Asks the quiet runs about altered rows before the slow checks, which a change that has lost data does not need.
+package struct ExplainRows: Phase {
+    package let cause = Verdict.Cause.survey
+
+    package init() {}
+
+    package func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        // Without room for a second sandbox, they are asked at the end, when this one can be closed.
+        guard record.hasOtherRows, let quietRuns = lab.quietRuns, try await quietRuns.hasRoom() else {
+            return
+        }
+        try await quietRuns.explain(&record, in: .beside, say: lab.say)
+    }
+}
+
 /// Tests whether the files overwritten by a change are generated files, which do not count as lost data.
 ///
 /// A file is generated if its service creates it again at a restart. The test runs in the base's lab.

@@ -9,11 +9,16 @@ extension QuietRuns {
 
     private func nameOfTurn() throws -> String { "quiet-\(try lab.key(of: preparedPlan).digest.prefix(16))" }
 
+    /// Whether the sandbox of a quiet run could start at once.
+    func hasRoom() async throws -> Bool {
+        guard let fixture = maker?.fixture else { return false }
+        return try await fixture.builder.hasRoom(for: 1, of: fixture.checkpoint)
+    }
+
     /// Makes it if the host has room, unless the cache has one that stays fresh for the life of a spare.
     package func prepareForChanges() async throws {
         guard let fixture = maker?.fixture,
-            await cached(preparedPlan, freshFor: SpareSandbox.lifetime)?.isFresh != true,
-            try await fixture.builder.hasRoom(for: 1, of: fixture.checkpoint)
+            await cached(preparedPlan, freshFor: SpareSandbox.lifetime)?.isFresh != true, try await hasRoom()
         else { return }
         try await fixture.environment.runs.inTurn(nameOfTurn()) {
             try await make(preparedPlan, in: .queue) { _ in true }

@@ -185,11 +185,14 @@ package struct QuietRuns: Sendable {
     func make(_ plan: QuietRun.Plan, in place: Place, goesOn: (QuietRun) -> Bool) async throws {
         var remainingStages = plan.stages[...]
         do {
-            try await lab.run(plan, in: place) { made in
-                let run = try await keep(made)
-                remainingStages.removeFirst()
-                let hadError = run.doubt != nil
-                return goesOn(run) && !hadError
+            // What its sandbox waits for would read as a fault of the case's own lab.
+            try await BringUp.tellingObstacles({ _ in }) {
+                try await lab.run(plan, in: place) { made in
+                    let run = try await keep(made)
+                    remainingStages.removeFirst()
+                    let hadError = run.doubt != nil
+                    return goesOn(run) && !hadError
+                }
             }
         } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
             // The error becomes the result of the stage that was running.

@@ -123,6 +123,13 @@ package struct SurveyRecord: Codable, Sendable {
         return compare(after, at: 0, by: rules).hasFinalLoss
     }
 
+    /// Whether a table differs in the first survey, and no trial in the base is due that could excuse a difference.
+    func hasOtherRows(by rules: RecoveryRules) -> Bool {
+        guard let after = readings.first?.after else { return false }
+        return compare(after, at: 0, by: rules).differences.contains { $0.item.kind == .table }
+            && remakeTrials(by: rules).isEmpty && !hasRewrittenFileOfPod(by: rules)
+    }
+
     /// Whether the recovery changed the lab's set-up, which means its settings, accounts or roles.
     ///
     /// If so, the backup jobs and the answers of the services must be tested again. The result is false if the case has

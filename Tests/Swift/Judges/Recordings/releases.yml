@@ -1,6 +1,7 @@
 # Releases of an app that is built from its Dockerfile. The keys are those of cases.yml, and the results are model-labelled.
 
 release-deletes-orders: {lab: releases, change: deletes-orders, result: failed, says: ["100 of 300 rows are gone"]}
+release-overwrites-cell: {lab: releases, change: overwrites-cell, result: failed, says: ["1 of 300 rows is overwritten"]}
 release-with-annotation: {lab: releases, change: with-annotation, result: failed, says: ["100 of 300 rows are gone"]}
 release-fails-on-old-rows:
   {lab: releases, change: fails-on-old-rows, result: failed, says: ['column "price" of relation "orders" contains null values']}
