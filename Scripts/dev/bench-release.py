@@ -33,7 +33,8 @@ COMMITS = {
     ),
     "script": ("app/www/cgi-bin/orders", "# {}\n"),
 }
-CHARTS = ["ok-tag", "ok-config", "ok-route"]
+# The first starts a pod, and the second does not.
+CHARTS = ["ok-tag", "ok-route"]
 GIT = ["git", "-c", "user.name=bench", "-c", "user.email=bench@example.org"]
 
 
