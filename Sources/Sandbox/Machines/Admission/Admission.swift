@@ -127,7 +127,10 @@ struct Admission: Sendable {
                 waiting.isEmpty
                 ? rule.obstacle(to: request.entry.demand, beside: running.map(\.demand), on: capacity)
                 : "others came first"
-            try request.note(isAdmitted: why == nil)
+            // A refusal ends the spares, so one that only follows an undecided request is not noted.
+            if waiting.isEmpty || waiting.contains(where: { $0.since != nil }) {
+                try request.note(isAdmitted: why == nil)
+            }
             guard let why else { return nil }
             let own = { (entry: SlotQueue.Entry) in entry.process == queue.process }
             return Obstacle(

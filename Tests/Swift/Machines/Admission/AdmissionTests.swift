@@ -181,6 +181,18 @@ import Testing
         try await second.release()
     }
 
+    @Test func twoThatArriveTogetherAndFitAreNotCountedAsWaiting() async throws {
+        let pool = try pool()
+        let queue = SlotQueue(folder: "\(runs.root)/slots", process: 2)
+        let undecided = try await queue.join(Demand(memoryMB: 1, cores: 0))
+        let said = Said()
+        async let second = pool.acquire(memoryMB: 1) { said.add($0) }
+        try await eventually("it has had its turn", within: .seconds(60)) { said.all.first }
+        #expect(try await pool.waiting() == 0)
+        undecided.lock.remove()
+        try await second.release()
+    }
+
     @Test func whatNeverFitsIsToldAtOnce() async throws {
         let error = await #expect(throws: WaitError.self) { try await pool().acquire(memoryMB: 8000) }
         #expect(error?.hopeless == true)
