@@ -112,9 +112,12 @@ class Operator:
     def __init__(self, commit: str) -> None:
         self.program, self.folder = program_of(commit), TOP
         self.began = processor_seconds()
+        self.end_of_pause = 0.0
 
     def open(self, project: str, change: str) -> None:
         """Makes a project of Tests/Labs/verdicts, with one of its changes."""
+        # This replaces the repositories, which the work in the background may still read.
+        self.pause()
         helper = [sys.executable, "-B", str(TOP / f"Tests/Labs/verdicts/{project}_project.py"), change]
         printed = run(helper, TOP, PYTHONPATH=str(TOP / "Tests/Labs/gitops"), DRILLCTL=self.program)
         self.folder = Path(printed.splitlines()[-1])
@@ -128,15 +131,18 @@ class Operator:
         found = subprocess.run(["pgrep", "--full", f"^{self.program} supervise"], stdout=subprocess.PIPE, text=True)
         return found.stdout.split()
 
+    def pause(self) -> None:
+        """Ends early if the program has no process left, since it then changes nothing."""
+        while self.background() and time.monotonic() < self.end_of_pause:
+            time.sleep(1)
+
     def apply(self, status: int = 0) -> tuple[float, float]:
         """Returns the seconds until the early answer, or else the verdict, and until the end of the command."""
-        # The pause changes nothing once the program has no process left.
-        end_of_pause = time.monotonic() + PAUSE
-        while self.background() and time.monotonic() < end_of_pause:
-            time.sleep(1)
+        self.pause()
         began = time.monotonic()
         lines = timed_lines([self.program, "apply"], self.folder, status, DRILL_SPARE="1")
         whole = time.monotonic() - began
+        self.end_of_pause = time.monotonic() + PAUSE
         with open(TOP / ".build/bench-changes.log", "a") as log:
             log.write("".join(f"{at:5.1f} s  {line}" for at, line in lines))
         return next((at for at, line in lines if "this is no verdict yet" in line), whole), whole
@@ -168,6 +174,8 @@ def same_base(commit: str) -> list[float]:
 def five_commits(commit: str) -> list[float]:
     operator, seconds = Operator(commit), []
     operator.open("releases", "ok-page")
+    # Otherwise an earlier round has left the first base in the cache.
+    operator.append(*COMMITS["page"])
     operator.warm_up()
     for path, text in COMMITS.values():
         commit_all(operator.folder)
