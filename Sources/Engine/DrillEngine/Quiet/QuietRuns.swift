@@ -186,7 +186,8 @@ package struct QuietRuns: Sendable {
         var remainingStages = plan.stages[...]
         do {
             // What its sandbox waits for would read as a fault of the case's own lab.
-            try await BringUp.tellingObstacles({ _ in }) {
+            try await BringUp.tellingObstacles { _ in
+            } _: {
                 try await lab.run(plan, in: place) { made in
                     let run = try await keep(made)
                     remainingStages.removeFirst()
