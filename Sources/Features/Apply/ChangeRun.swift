@@ -160,10 +160,9 @@ struct ChangeRun: Sendable {
         func run(_ phases: any Phase...) async throws { try await runner.run(phases, on: changedLab) }
         try await run(ApplyChange(change: change, timings: fixture.subject.timings, steps: steps))
 
-        if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
         let base = try await pendingBase.cancellableValue
         try await run(AddBaseMeasurements(base: base), SurveyChange(change: change))
-        if await runner.record.hasFinalLoss { return try await run(ReadBack()) }
+        if await runner.record.hasLostData { return try await run(ReadBack()) }
         try await run(ChoosePlan(mayBeFast: !needsAllChecks))
         let answers = answersAfterRestore ?? base.specification
         let askEarly = Ask(base: answers, isEarly: true)
@@ -173,7 +172,7 @@ struct ChangeRun: Sendable {
         guard variant != .appliedTwice else { return try await run(planned.watch, ReadBack()) }
 
         try await run(askEarly, EarlyAnswer(open: planned.names), planned.watch, ReadBack(), ExplainRows())
-        if await runner.record.hasLostRows { return try await run(Ask(base: answers)) }
+        if await runner.record.hasLostData { return try await run(Ask(base: answers)) }
         try await runner.run(planned.jobsAndRestart, on: changedLab)
         try await run(TryWorkloads(change: change, isAfterRestart: true), askEarly, planned.watchPods)
         try await run(SurveyAgain(change: change), Ask(base: answers))

@@ -54,11 +54,14 @@ package struct QuietRunNeed: Sendable {
 }
 
 extension CaseRecord {
-    /// Whether an applied change has left rows different that only a quiet run can still excuse.
-    package var hasOtherRows: Bool { change != nil && rules.flatMap { survey?.hasOtherRows(by: $0) } == true }
+    /// Whether the fate of an applied change depends on rows that only a quiet run can still excuse.
+    package var hasOtherRows: Bool {
+        guard change != nil, let rules, !Ruling.hasFailedEarly(self) else { return false }
+        return survey?.hasOtherRows(by: rules) == true
+    }
 
-    /// Whether the quiet runs have not excused them, so that no later check can alter the verdict.
-    package var hasLostRows: Bool { hasOtherRows && QuietRunNeed(of: self) == nil }
+    /// Whether a change has failed for the data that it has lost, so that no later check can alter the verdict.
+    package var hasLostData: Bool { (hasFinalLoss || hasOtherRows) && Ruling.failedSurvey(in: self) != nil }
 }
 
 /// A survey after the recovery or the change, compared with the survey from before the fault or the change.

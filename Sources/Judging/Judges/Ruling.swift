@@ -38,8 +38,9 @@ package enum Ruling {
         !record.isDrill && (!record.holds || finalComplaint(about: record) != nil)
     }
 
-    /// Returns the harm that the surveys have shown, once the quiet runs are known.
+    /// Returns the harm that the surveys have shown, once no quiet run can excuse it; the case may then end early.
     package static func failedSurvey(in record: CaseRecord) -> Objection? {
+        guard QuietRunNeed(of: record) == nil else { return nil }
         let complaints = JudgedCase(record).results(of: [DataCheck.self, BootCheck.self]).flatMap(
             \.complaints)
         return complaints.first { $0.result == .failed }?.objection

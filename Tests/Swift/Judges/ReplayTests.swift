@@ -96,14 +96,14 @@ struct ReplayTests {
     }
 
     @Test func `a lost claim ends the checks`() async throws {
-        #expect(try await Self.record("charts-claim-name").hasFinalLoss)
+        #expect(try await Self.record("charts-claim-name").hasLostData)
     }
 
     @Test func `altered rows end the checks only once a quiet run has not explained them`() async throws {
         var record = try await Self.record("release-overwrites-cell")
-        #expect(record.hasLostRows)
+        #expect(record.hasLostData)
         record.survey?.readings[0].quietRuns = []
-        #expect(record.hasOtherRows && !record.hasLostRows)
+        #expect(record.hasOtherRows && !record.hasLostData)
         #expect(try await !Self.record("release-ok-column").hasOtherRows)
     }
 

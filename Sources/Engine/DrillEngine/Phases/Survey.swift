@@ -22,15 +22,19 @@ package struct Survey: Phase {
         // Services may still be starting. A recovery may also bring a claim back, but a change does not.
         var announced: [String] = []
         // A wait for the shared quiet runs follows a reading, and so does not count towards its time.
-        var read = (at: began, labAge: labAgeBeforeSurvey)
+        var readAt = began
+        var firstSeen = (differences: [String]?.none, labAge: labAgeBeforeSurvey)
         let (after, comparison) = try await system.survey(
             untilLike: begun.before, withData: record.surveysData,
             within: min(settling, .seconds(120) * lab.slowdown), endsAtFinalLoss: record.change != nil
         ) { found in
-            read = (lab.now, lab.draft.age)
+            readAt = lab.now
+            let labAge = lab.draft.age
             try await lab.addPlainRuns(to: &record)
             let comparison = (record.survey ?? begun).compare(found, by: rules)
-            let lines = record.mayQuoteBackup ? [] : comparison.differences.prefix(3).map(\.words)
+            let differences = comparison.differences.map(\.words)
+            if differences != firstSeen.differences { firstSeen = (differences, labAge) }
+            let lines = record.mayQuoteBackup ? [] : differences.prefix(3)
             for line in lines where !announced.contains(line) { lab.say("this differs so far: \(line)") }
             announced += lines
             return comparison
@@ -38,11 +42,11 @@ package struct Survey: Phase {
         var survey = record.survey ?? begun
         // The verdict reports how long the surveys took, up to and including the first comparison.
         let isFirstComparison = survey.readings.isEmpty
-        if isFirstComparison { survey.seconds += read.at - began }
+        if isFirstComparison { survey.seconds += readAt - began }
         if record.surveysData { survey.reasonToRestart = comparison.reasonToRestart }
-        // A quiet run must last as long as the lab has run, because more data changes by itself in a longer time.
-        // A wait that timed out, as for a service that never starts, would only make the quiet run minutes longer.
-        let secondsForQuietRun = comparison.mayPass ? labAgeBeforeSurvey : read.labAge
+        // More data changes by itself in a longer time, so a quiet run must last until the differences had appeared.
+        // A survey that confirms them, or a wait for a service that never starts, would only make it longer.
+        let secondsForQuietRun = comparison.mayPass ? labAgeBeforeSurvey : firstSeen.labAge
         var reading = SurveyRecord.Reading(after, length: secondsForQuietRun, wait: lab.wait(since: began))
         reading.comparison = comparison
         survey.readings.append(reading)
@@ -54,10 +58,9 @@ package struct Survey: Phase {
     /// A case that has failed needs no backup and no reboot, which would also alter a sandbox that the user keeps.
     private func endIfFailed(_ lab: CaseContext, _ record: inout CaseRecord) async throws {
         if lab.draft.keepsLab { try await AskQuietRuns().run(in: lab, &record) }
-        guard QuietRunNeed(of: record) == nil else {
-            return lab.say("the lab may cause this by itself, so the other checks and a quiet run follow")
-        }
         if let failure = Ruling.failedSurvey(in: record) { throw failure }
+        guard QuietRunNeed(of: record) != nil else { return }
+        lab.say("the lab may cause this by itself, so the other checks and a quiet run follow")
     }
 }
 
