@@ -69,12 +69,25 @@ package struct Runner: Sendable {
         }
     }
 
+    /// Leaves out each drill that ``check()`` refuses, and says why; nil if none is left.
+    package func withoutFaultyDrills() async throws -> Runner? {
+        var cases = chosen.cases
+        for drill in chosen.names {
+            let own = Selection.Chosen(cases: cases.filter { $0.drill == drill })
+            do { try await Runner(own, in: environment).check() } catch  where !Task.isCancelled {
+                Reporter.shared.tell("\(environment.profile.name) \(drill): \(error)")
+                cases.removeAll { $0.drill == drill }
+            }
+        }
+        return cases.isEmpty ? nil : Runner(Selection.Chosen(cases: cases), in: environment, as: run)
+    }
+
     /// The prepared lab, for callers that run the cases one by one; the first call prepares it for all of them.
     package func lab() async throws -> DrillFixture {
         try await fixture.value { [environment] in try await environment.prepare() }
     }
 
-    /// Runs all cases and gates in parallel, as many at once as the host has room for.
+    /// Starts all cases and gates in their order, as many at once as the host has room for.
     ///
     /// - Parameter stopsEarly: Whether the first case or gate that does not pass cancels the others.
     /// - Returns: False if a case or gate threw an error, which its verdict may not show.
@@ -88,10 +101,12 @@ package struct Runner: Sendable {
         let lab = prepared
         let run = run
         let isClean = await withTaskGroup(of: Verdict.Result?.self) { group in
-            func add(_ name: String, _ body: @escaping @Sendable () async throws -> Verdict.Result) {
+            func add(_ name: String, _ body: @escaping @Sendable () async throws -> Verdict.Result) async {
+                let (untilQueued, queueing) = AsyncStream<Never>.makeStream()
                 group.addTask {
+                    defer { queueing.finish() }
                     do {
-                        return try await body()
+                        return try await RunFolders.$onQueueing.withValue(queueing.finish, operation: body)
                     } catch {
                         guard !Task.isCancelled else { return nil }
                         let words =
@@ -100,14 +115,17 @@ package struct Runner: Sendable {
                         return nil
                     }
                 }
+                for await _ in untilQueued {}
             }
             for one in chosen.cases {
-                add("\(one.drill) / \(one.name)") {
+                await add("\(one.drill) / \(one.name)") {
                     guard case .ran(let verdict, _) = try await lab.run(one, in: run) else { return .passed }
                     return verdict.result
                 }
             }
-            for gate in chosen.gates { add(gate.name) { try await lab.check(gate, in: run).verdict.result } }
+            for gate in chosen.gates {
+                await add(gate.name) { try await lab.check(gate, in: run).verdict.result }
+            }
             var isClean = true
             for await result in group where result != .passed {
                 isClean = isClean && result != nil
@@ -115,7 +133,7 @@ package struct Runner: Sendable {
             }
             return isClean
         }
-        // Write the JUnit file here too, because a game day calls this for each drill and never calls `conclude`.
+        // Write the JUnit file here too, because a game day calls this and never calls `conclude`.
         if let folder = run.folders?.evidence {
             try JUnitSuite(VerdictList(run: folder), of: environment.profile.name, missing: []).write(
                 into: folder)

@@ -27,8 +27,8 @@ package struct GameDayBoard: Sendable {
         return attempts.answer.map { attempts[$0] }
     }
 
-    /// The names of those cases that have neither passed nor failed.
-    func unanswered(among cases: [AskedCase]) -> [String] { cases.filter { !hasAnswer($0) }.map(\.name) }
+    /// Those cases that have neither passed nor failed.
+    func unanswered(among cases: [AskedCase]) -> [AskedCase] { cases.filter { !hasAnswer($0) } }
 
     /// Whether a case has passed or failed.
     func hasAnswer(_ one: AskedCase) -> Bool {

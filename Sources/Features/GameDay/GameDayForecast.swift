@@ -1,4 +1,5 @@
 import Report
+import Runbooks
 
 /// Estimates how much longer a game day takes, from how long its cases took in past runs.
 struct GameDayForecast: Sendable {
@@ -13,6 +14,14 @@ struct GameDayForecast: Sendable {
     }
 
     init(usual: [AskedCase: Double]) { self.usual = usual }
+
+    /// Sorts cases so that no long one runs alone at the end; without a past time, the recovery budget stands for it.
+    func longestFirst(_ cases: [AskedCase], in plan: GameDayPlan) -> [AskedCase] {
+        let budgets = plan.rows.flatMap { row in plan.asked(in: row).map { ($0, row.recoveryBudget.seconds) }
+        }
+        let seconds = usual.merging(budgets) { measured, _ in measured }
+        return cases.sorted { seconds[$0, default: 0] > seconds[$1, default: 0] }
+    }
 
     /// Seconds for these cases, one after the other; nil without any past time.
     ///

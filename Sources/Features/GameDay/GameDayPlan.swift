@@ -4,13 +4,9 @@ package import Machines
 package import Report
 package import Runbooks
 
-/// What a game day goes through: every row of RECOVERY_MAP.md, one after the other.
+/// What a game day goes through: every row of RECOVERY_MAP.md.
 package struct GameDayPlan: Sendable {
-    /// The rows, in the order in which they are drilled.
-    ///
-    /// Profiles come in the order in which the map first names them. Within a profile, the row with the shortest
-    /// recovery budget comes first, so that a completely broken lab shows within minutes and not after the longest
-    /// drill.
+    /// The rows, profile by profile.
     let rows: [RecoveryMap.Row]
 
     /// The variants of the bad night for each profile, including those that do not apply.
@@ -22,10 +18,7 @@ package struct GameDayPlan: Sendable {
     package private(set) var leftOut: Set<AskedCase> = []
 
     package init(_ map: [RecoveryMap.Row]) {
-        rows = Self.profiles(of: map).flatMap { profile in
-            map.filter { $0.profile == profile }
-                .sorted { ($0.recoveryBudget.seconds, $0.line) < ($1.recoveryBudget.seconds, $1.line) }
-        }
+        rows = Self.profiles(of: map).flatMap { profile in map.filter { $0.profile == profile } }
     }
 
     /// Uses only this provider, and leaves out the cases that need another one.

@@ -6,9 +6,9 @@ package import Machines
 import Report
 import Runbooks
 
-/// Runs a game day: drills each row of the plan in turn, and skips the cases that have already passed or failed.
+/// Runs a game day: the cases of a profile share one queue, without those that have already passed or failed.
 package struct GameDaySession: Sendable {
-    /// Runs some cases of one drill as one run, and returns false if a case ended in an error.
+    /// Runs some cases of one profile as one run, and returns false if a case ended in an error.
     package typealias Drilling = @Sendable (Selection, Settings) async throws -> Bool
 
     private let plan: GameDayPlan
@@ -49,35 +49,21 @@ package struct GameDaySession: Sendable {
         let forecast = GameDayForecast(try RunHistory(of: store))
         state.running = .current
         try shelf.save(state)
-        let began = ContinuousClock.now
-        var board = try GameDayBoard(state, in: store)
-        let open = plan.cases.filter { !board.hasAnswer($0) && !plan.leftOut.contains($0) }
-        for (index, row) in plan.rows.enumerated() {
-            let asked = plan.asked(in: row).filter { !plan.leftOut.contains($0) }
-            let title = "\(row.profile) \(row.drill)"
-            let left = asked.filter(open.contains)
-            for one in plan.asked(in: row) where plan.leftOut.contains(one) {
-                say("\(title) / \(one.name): not run, because it needs another provider")
-            }
-            guard !asked.isEmpty else { continue }
-            guard !left.isEmpty else {
-                say("\(title): all \(asked.count) cases have their verdicts already")
-                continue
-            }
-            let done = plan.rows.prefix(index).flatMap(plan.asked).filter(open.contains)
-            let ahead = forecast.remaining(
-                open.filter { !done.contains($0) }, done: done, in: began.duration(to: .now).seconds)
-            say(
-                "\(title): \(left.count) of \(asked.count) cases, row \(index + 1) of \(plan.rows.count)"
-                    + (ahead.map { "; about \($0.asTime) to go" } ?? ""))
-            let isClean = try await drill(left, of: row, on: state)
-            board = try GameDayBoard(state, in: store)
-            let unanswered = board.unanswered(among: asked)
+        let open = forecast.longestFirst(try openCases(of: state), in: plan)
+        let progress = Task { await sayProgress(of: open, on: begun, by: forecast) }
+        defer { progress.cancel() }
+        for profile in plan.profiles {
+            let cases = open.filter { $0.profile == profile }
+            let isClean = try await drill(cases, of: profile, on: state)
+            let board = try GameDayBoard(state, in: store)
+            let unanswered = board.unanswered(among: cases).map { "\($0.drill) / \($0.name)" }
             if !unanswered.isEmpty {
-                say("\(title): neither passed nor failed: \(unanswered.joined(separator: "; "))")
+                say("\(profile): neither passed nor failed: \(unanswered.joined(separator: "; "))")
             } else if !isClean {
                 state.problems =
-                    (state.problems ?? []) + ["\(title): every case has a verdict, but one ended in an error"]
+                    (state.problems ?? []) + [
+                        "\(profile): every case has a verdict, but one ended in an error"
+                    ]
                 try shelf.save(state)
             }
         }
@@ -86,21 +72,51 @@ package struct GameDaySession: Sendable {
         return state
     }
 
-    /// Drills cases, one run for each provider; an error ends only that run.
-    private func drill(_ cases: [AskedCase], of row: RecoveryMap.Row, on day: GameDayState) async throws
-        -> Bool
+    /// Returns the cases that are left to run, and says why the others are not.
+    private func openCases(of day: GameDayState) throws -> [AskedCase] {
+        let board = try GameDayBoard(day, in: store)
+        return plan.rows.flatMap { row in
+            let title = "\(row.profile) \(row.drill)"
+            for one in plan.asked(in: row) where plan.leftOut.contains(one) {
+                say("\(title) / \(one.name): not run, because it needs another provider")
+            }
+            let asked = plan.asked(in: row).filter { !plan.leftOut.contains($0) }
+            let open = board.unanswered(among: asked)
+            if open.isEmpty, !asked.isEmpty {
+                say("\(title): all \(asked.count) cases have their verdicts already")
+            }
+            return open
+        }
+    }
+
+    /// Says every five minutes how far the day is.
+    private func sayProgress(of cases: [AskedCase], on day: GameDayState, by forecast: GameDayForecast) async
     {
+        let began = ContinuousClock.now
+        repeat {
+            guard !cases.isEmpty, let board = try? GameDayBoard(day, in: store) else { continue }
+            let done = cases.filter(board.hasAnswer)
+            let ahead = forecast.remaining(
+                cases.filter { !done.contains($0) }, done: done, in: began.duration(to: .now).seconds)
+            say(
+                "\(done.count) of \(cases.count) cases are done"
+                    + (ahead.map { "; about \($0.asTime) to go" } ?? ""))
+        } while (try? await Task.sleep(for: .seconds(300))) != nil
+    }
+
+    /// Drills cases in their order, in one run for each provider; an error ends only that run.
+    private func drill(_ cases: [AskedCase], of profile: String, on day: GameDayState) async throws -> Bool {
         var isClean = true
         for (provider, own) in Dictionary(grouping: cases, by: { providers[$0] ?? "" }).sorted(by: {
             $0.key < $1.key
         }) {
-            var settings = Settings.current.with(profile: row.profile, provider: provider)
+            var settings = Settings.current.with(profile: profile, provider: provider)
             settings.gameDay = day.id
             settings.holdsFailedLabs = false
             do {
-                if try await !drill(selection(of: own, in: row), settings) { isClean = false }
+                if try await !drill(selection(of: own, in: profile), settings) { isClean = false }
             } catch {
-                if !Task.isCancelled { Reporter.shared.tell("\(row.profile) \(row.drill): \(error)") }
+                if !Task.isCancelled { Reporter.shared.tell("\(profile): \(error)") }
                 isClean = false
             }
             try Task.checkCancellation()
@@ -109,13 +125,14 @@ package struct GameDaySession: Sendable {
     }
 
     /// Selects exactly these cases, plus their variants that do not apply, which the run only lists.
-    private func selection(of cases: [AskedCase], in row: RecoveryMap.Row) -> Selection {
-        let names = cases.map(\.name)
-        let variants = plan.variants(in: row)
-        var selection = Selection(drills: [row.drill], cases: names)
-        guard !variants.isEmpty else { return selection }
-        selection.given = (declared[row.profile, default: []] + variants).filter {
-            $0.drill == row.drill && names.contains($0.variant?.obstacle == nil ? $0.name : $0.plain.name)
+    private func selection(of cases: [AskedCase], in profile: String) -> Selection {
+        let known = declared[profile, default: []] + plan.variants[profile, default: []]
+        var selection = Selection()
+        selection.given = cases.flatMap { asked in
+            known.filter { one in
+                one.drill == asked.drill
+                    && asked.name == (one.variant?.obstacle == nil ? one.name : one.plain.name)
+            }
         }
         return selection
     }

@@ -9,6 +9,7 @@ package enum Snapshot {
     private static let name = "/drillctl-snapshot"
     private static let state = Mutex<(folder: TemporaryFolder, root: String)?>(nil)
     private static let copying = Mutex(())
+    private static let isLeft = Atomic(false)
 
     /// Whether a path is in the snapshot.
     package static func contains(_ path: String) -> Bool { original(of: path) != path }
@@ -50,7 +51,12 @@ package enum Snapshot {
     }
 
     /// Removes the snapshot; only a process that ends without `exit` has to call this.
-    package static func remove() { state.withLock { $0?.folder }?.remove() }
+    package static func remove() {
+        if !isLeft.load(ordering: .relaxed) { state.withLock { $0?.folder }?.remove() }
+    }
+
+    /// Leaves the removal, which can take seconds, to a process that calls ``TemporaryFolder/removeLeftovers(in:)``.
+    package static func leaveBehind() { isLeft.store(true, ordering: .relaxed) }
 
     private static func root() throws -> String {
         try state.withLock { state in

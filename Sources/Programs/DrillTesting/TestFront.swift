@@ -60,8 +60,8 @@ enum TestFront {
         guard let first = cases.first else { return }
         let minutes = cases.count * (environment.provider.slowdown > 1 ? 10 : 2)
         Reporter.shared.tell(
-            "this runs every test, and drills all \(cases.count) cases of profile \(environment.profile.name) on "
-                + "\(environment.provider.name). On two cores, the drills alone take about \(minutes) min.")
+            "this drills all \(cases.count) cases of profile \(environment.profile.name) on "
+                + "\(environment.provider.name). On two cores, that takes about \(minutes) min.")
         Reporter.shared.tell(
             "to choose less, press Ctrl-C and run `swift test --filter \(first.drill)`. DRILL_PROFILE chooses another lab."
         )

@@ -16,7 +16,7 @@ package final class TemporaryFolder: Sendable {
     private static let prefix = "drillctl-tmp-"
 
     /// The leftovers of killed commands, which are removed when this is first read or a first folder is made.
-    package static let leftovers = removeLeftovers(in: FileManager.default.temporaryDirectory.path)
+    package static let leftovers = removeLeftovers()
 
     package let path: String
     private let lock: Mutex<Int32?>
@@ -55,7 +55,9 @@ package final class TemporaryFolder: Sendable {
         close(folder)
     }
 
-    static func removeLeftovers(in parent: String) -> Leftovers {
+    package static func removeLeftovers(in parent: String = FileManager.default.temporaryDirectory.path)
+        -> Leftovers
+    {
         var leftovers = Leftovers()
         let names = (try? FileManager.default.contentsOfDirectory(atPath: parent)) ?? []
         for path in names.filter({ $0.hasPrefix(prefix) }).sorted().map({ "\(parent)/\($0)" }) {

@@ -19,8 +19,9 @@ def test_a_stopped_game_day_goes_on_and_repeats_no_verdict(new_project):
     )
     project.commit()
 
-    with project.start("gameday") as first:
-        said = next(line for line in first.stdout if re.match("Wait / .*: injecting", line))
+    with project.start("gameday", DRILL_SANDBOXES="1") as first:
+        done = next(line for line in first.stdout if re.match(r"\w+ / .*: passed", line)).split()[0]
+        said = next(line for line in first.stdout if re.match(r"\w+ / .*: injecting", line))
         second = project.start("gameday")
         assert "another game day still runs" in second.communicate()[0] and second.returncode == 2
         first.send_signal(signal.SIGTERM)
@@ -28,8 +29,8 @@ def test_a_stopped_game_day_goes_on_and_repeats_no_verdict(new_project):
     assert first.returncode == 143 and "nothing is left of it" in said and "the evidence is kept" in said
 
     later = project.drillctl("gameday")
-    assert "resuming the game day" in later and "pair Visit: all 1 cases have their verdicts already" in later
-    assert "Visit / " not in later and len(re.findall("passed +1 of 1 passed", later)) == 2
+    assert "resuming the game day" in later and f"pair {done}: all 1 cases have their verdicts already" in later
+    assert f"{done} / " not in later and len(re.findall("passed +1 of 1 passed", later)) == 2
     assert "0 findings" in later
     (report,) = project.folder.glob("evidence/gameday/*/report.html")
     assert "All 2 cases passed" in report.read_text() and "replaced by another attempt" in report.read_text()

@@ -72,18 +72,22 @@ final class GameDaySessionTests: Sendable {
                 return nil
             }
         }
-        #expect(asked.withLock(\.count) == 2)
+        #expect(asked.withLock(\.count) == 4)
         let later = try await hold(plan())
-        #expect(later.asked.first == "containers: its pod deleted" && later.asked.count == 4)
+        #expect(later.asked == ["containers: its pod deleted", "containers: its machine restarted"])
         #expect(later.closing.allPassed && later.state.problems == nil)
     }
 
-    @Test func `an error ends only its own row`() async throws {
-        let ended = try await hold(plan()) { name in
-            guard name != "its pod deleted" else { throw DrillError("no lab") }
+    @Test func `the drills of a profile share one run`() async throws {
+        #expect(try GameDayBoard(await hold(plan()).state, in: store).runs.count == 1)
+    }
+
+    @Test func `an error ends only the run of its provider`() async throws {
+        let ended = try await hold(plan(["PowerCut"])) { name in
+            guard name != "all at once" else { throw DrillError("no lab") }
             return .passed
         }
-        #expect(ended.closing.lines.map { $0[2] } == ["unproven", "passed"])
+        #expect(ended.asked.count == 3 && !ended.closing.allPassed)
     }
 
     @Test func `an error after the verdicts is kept, under the released key`() async throws {

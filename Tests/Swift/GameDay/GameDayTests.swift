@@ -27,11 +27,11 @@ import Testing
                 .merging(changes) { $1 })
     }
 
-    @Test func profileByProfileShortestBudgetFirst() throws {
+    @Test func profileByProfile() throws {
         let plan = try Self.plan()
         #expect(
             plan.rows.map { "\($0.profile) \($0.drill)" } == [
-                "lab NodeKill", "lab TotalLoss", "cluster VaultSeal",
+                "lab TotalLoss", "lab NodeKill", "cluster VaultSeal",
             ])
         #expect(plan.profiles == ["lab", "cluster"])
     }
@@ -76,6 +76,16 @@ import Testing
         #expect(GameDayForecast(usual: [:]).remaining(cases, done: [], in: 1) == nil)
     }
 
+    @Test func `the longest cases start first, by their past times or else by their budgets`() throws {
+        let plan = try Self.plan()
+        let forecast = GameDayForecast(usual: [
+            AskedCase(profile: "lab", drill: "TotalLoss", case: "all"): 100,
+            AskedCase(profile: "lab", drill: "NodeKill", case: "pi1"): 50,
+        ])
+        #expect(
+            forecast.longestFirst(plan.cases, in: plan).map(\.name) == ["pi2", "one", "two", "all", "pi1"])
+    }
+
     @Test func neverTwoAtOnce() throws {
         var last = GameDayState(binding: Self.binding())
         last.running = ProcessIdentity.current
@@ -101,7 +111,7 @@ import Testing
         defer { try? FileManager.default.removeItem(at: root) }
         let store = EvidenceStore(root: root)
         let state = GameDayState(binding: Self.binding())
-        let row = try #require(try Self.plan().rows.first)
+        let row = try #require(try Self.plan().rows.dropFirst().first)
         func run(_ name: String, _ results: [Verdict.Result?], of day: String?) throws {
             var record = RunRecord()
             (record.gameDay, record.profile) = (day, "lab")
@@ -118,17 +128,24 @@ import Testing
         }
         try run("pi1", [nil], of: state.id)
         #expect(
-            try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases) == ["pi1", "pi2"])
+            try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases).map(\.name) == [
+                "pi1", "pi2",
+            ])
         // Its process died after it had written the verdict, and before the chain had it.
         let begun = try #require(try store.verdicts().cases.first)
         var verdict = begun.verdict
         (verdict.result, verdict.finished) = (.passed, .now)
         try EvidenceJSON.pretty.encode(verdict).write(to: begun.folder.appending(path: "verdict.json"))
         #expect(
-            try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases) == ["pi1", "pi2"])
+            try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases).map(\.name) == [
+                "pi1", "pi2",
+            ])
         try run("pi1", [.passed], of: state.id)
         try run("pi2", [.passed], of: "another")
-        #expect(try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases) == ["pi2"])
+        #expect(
+            try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases).map(\.name) == [
+                "pi2"
+            ])
         try run("pi2", [.failed, .unproven], of: state.id)
         let board = try GameDayBoard(state, in: store)
         #expect(
@@ -136,7 +153,7 @@ import Testing
             "a failed case is not asked until it passes")
         #expect(board.runs.count == 3)
         let closing = GameDayClosing(try Self.plan(), board, data: [])
-        #expect(closing.lines[0] == ["lab", "Down", "failed", "1 of 2 passed", "- of 15 min 00 s"])
-        #expect(closing.lines[1][2] == "unproven" && !closing.allPassed)
+        #expect(closing.lines[1] == ["lab", "Down", "failed", "1 of 2 passed", "- of 15 min 00 s"])
+        #expect(closing.lines[0][2] == "unproven" && !closing.allPassed)
     }
 }

@@ -20,6 +20,7 @@ final class HostWatch: Sendable {
         /// The time of the last sample, in seconds since the start of the case.
         var lastSample: Double
         var isOver = false
+        var recovery: TimedRecovery?
     }
 
     private let sandbox: Sandbox
@@ -44,7 +45,22 @@ final class HostWatch: Sendable {
         }
     }
 
+    /// Waits until the host's other labs give way to a recovery, which they do until ``endRecovery()``.
+    func beginRecovery() async throws {
+        endRecovery()
+        let recovery = try await sandbox.beginRecovery()
+        state.withLock { $0.recovery = recovery }
+    }
+
+    /// Returns the host's load during the recovery; nil if that has ended before.
+    @discardableResult func endRecovery() -> Verdict.HostLoad? {
+        state.withLock { $0.recovery.take() }.map { $0.end() }.map { busy, all in
+            Verdict.HostLoad(busyCores: (busy * 10).rounded() / 10, cores: all)
+        }
+    }
+
     func complete(_ record: inout HostRecord) async {
+        endRecovery()
         record.delays = stopSampling()
         record.slept = secondsAsleep()
         record.stop = sandbox.diskWatch.reason

@@ -14,6 +14,10 @@ extension RunningLab {
     package func settledSurvey(withData: Bool = true, after earlier: LabSurvey? = nil) async throws
         -> LabSurvey
     {
+        try await sandbox.givingWay { try await surveyOnceStarted(withData: withData, after: earlier) }
+    }
+
+    private func surveyOnceStarted(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey {
         let slowdown = sandbox.provider.slowdown
         let endOfRetries = ContinuousClock.now + .seconds(15) * slowdown
         let timeoutForStuckSurvey = Duration.seconds(300) * slowdown

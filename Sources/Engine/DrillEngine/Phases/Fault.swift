@@ -25,6 +25,7 @@ struct Inject: Phase {
         async throws -> Double
     {
         let name = "\(fault.kind) on \(fault.target)"
+        try await lab.host.beginRecovery()
         try await unprovenOnError(cause, "\(name) could not be prepared") { try await fault.prepare() }
         let isFirstFault = record.injected == nil
         if isFirstFault { await lab.trace(\.beforeFault, &record) }

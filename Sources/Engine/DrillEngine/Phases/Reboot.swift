@@ -26,7 +26,8 @@ package struct Reboot: Phase {
         let system = lab.system
         let skipped = "The machines were not restarted after \(record.subject)"
         if let reason = rules.skipRestart { return record.draft.note("\(skipped): \(reason)") }
-        let secretsReason = lab.secretStore.hasChanged() ? "the files in /safe have changed" : nil
+        let isBootAffected = BootReads(of: system.sandbox).mayInclude(lab.secretStore.changedPaths())
+        let secretsReason = isBootAffected ? "the files in /safe have changed" : nil
         let changeReason = record.change == nil ? nil : "a program may still use what it has opened before"
         guard let reason = record.survey?.reasonToRestart ?? secretsReason ?? changeReason else {
             return record.draft.note(

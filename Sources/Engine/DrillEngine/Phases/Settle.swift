@@ -23,6 +23,7 @@ struct Settle: Phase {
         if try await awaitEndOfFault(in: lab, &record) == .goneLate {
             probesSucceededAt = try await awaitRecovery(in: lab, &record)
         }
+        record.draft.sandbox.load = lab.host.endRecovery()
         // After a recovery by hand, the section has no end time yet.
         record.followed = record.followed ?? probesSucceededAt
         try await awaitWrites(since: probesSucceededAt, in: lab) { [record] in

@@ -123,11 +123,7 @@ extension CheckpointBuilder {
                 string: "\(DetachedProcess.program) \((built as? Date)?.timeIntervalSince1970 ?? 0)")
             key.add("provider", string: provider.name)
             key.add("tools", string: tools)
-            if let files = plan.folderEntry {
-                key.add("files", string: files.path)
-            } else {
-                try key.add("files", folder: plan.folder)
-            }
+            try key.add("files", folder: plan.folder, except: plan.runbook)
             key.add("production", string: "\(plan.production)")
             key.add("provisioning", string: profile.provisioningSettings)
             key.add("deployment", string: try profile.deployedInputs() ?? "")

@@ -40,7 +40,8 @@ extension DrillEnvironment {
                 argumentsOfSupervisor + ["--spare", lab.argument], log: "\(runs.root)/spare-\(number).log")
         }
         for keeper in keepers { _ = try? keeper.output.readToEnd() }
-        guard !keepers.isEmpty else { return }
+        guard keepers.contains(where: { ProcessIdentity(of: $0.pid)?.isAlive == true }) else { return }
+        Snapshot.leaveBehind()
         let work = hasVMs ? "your next base is being built" : "a spare lab waits 15 min for your next command"
         say("\(work); `drillctl down` ends it, and DRILL_SPARE=0 starts none")
     }

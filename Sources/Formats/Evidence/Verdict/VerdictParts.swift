@@ -67,6 +67,18 @@ extension Verdict {
         }
     }
 
+    /// The load of the whole host, with the lab's own share.
+    package struct HostLoad: Codable, Sendable, Equatable {
+        /// The mean number of cores that worked.
+        package let busyCores: Double
+        package let cores: Int
+
+        package init(busyCores: Double, cores: Int) {
+            self.busyCores = busyCores
+            self.cores = cores
+        }
+    }
+
     /// What the drill ran in.
     package struct Sandbox: Codable, Sendable, Equatable {
         /// What made the machines: `containers` or `qemu`.
@@ -87,6 +99,8 @@ extension Verdict {
         package var reachableHosts: [String]?
         /// How long the lab had run as a spare before the case; absent if it was started for the case.
         package var spareSeconds: Double?
+        /// How busy the host was from the fault until the lab was healthy; absent if it never was.
+        package var load: HostLoad?
 
         /// Describes a sandbox; unknown values are `unknown`.
         package init(

@@ -5,6 +5,7 @@ import FaultsAndProbes
 import Foundation
 import Machines
 import Provisioning
+import Runbooks
 
 /// How a manifest's machines are made, provisioned and brought back after a boot.
 struct ManifestProvisioning: LabRecipe {
@@ -32,6 +33,7 @@ struct ManifestProvisioning: LabRecipe {
             machines: machines,
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0))
         plan.folderEntry = snapshot
+        plan.runbook = profile.manifest.runbook.path
         plan.playsNeedVMs = !profile.needs.isEmpty
         if profile.manifest.base == BuiltInBase.threeNodes { plan.sharedFolder = BuiltInBase.volumes }
         for (entry, machine) in zip(entries, machines) {
@@ -160,7 +162,7 @@ struct ManifestProvisioning: LabRecipe {
         let testbed = try profile.testbed(in: sandbox)
         try await OperatorHome.fill(in: testbed)
         do {
-            try await profile.afterBoot.run(in: testbed)
+            try await BootReads(of: sandbox).record { try await profile.afterBoot.run(in: testbed) }
         } catch let error as NotYet {
             throw DrillError("the profile's `afterBoot` failed", lastSeen: "\(error)")
         }

@@ -131,7 +131,7 @@ struct SandboxedLab: RunningLab {
     }
 
     func places(of secrets: [String: String]) async throws -> SecretPlaces {
-        try await testbed.places(of: secrets)
+        try await sandbox.givingWay { try await testbed.places(of: secrets) }
     }
 
     func traces(after first: LabSurvey) async -> LabSurvey {
@@ -142,9 +142,10 @@ struct SandboxedLab: RunningLab {
         let machines = try await sandbox.runningMachines()
         // A boot may take longer than a repair, for which `settle` was chosen.
         let timeout = (profile.manifest.settle + .seconds(30)) * testbed.slowdown
-        if (base ?? profile).isBaseOfChange {
-            try await restartAroundChange(machines, within: timeout)
-        } else {
+        try await sandbox.givingWay {
+            if (base ?? profile).isBaseOfChange {
+                return try await restartAroundChange(machines, within: timeout)
+            }
             try await sandbox.restart(machines, slowdown: testbed.slowdown) {
                 try await profile.afterBoot.run(in: testbed)
             }

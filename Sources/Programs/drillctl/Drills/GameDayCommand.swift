@@ -17,7 +17,7 @@ struct GameDayCommand: AsyncParsableCommand {
         commandName: "gameday",
         abstract: "Run every drill of every profile, and print a summary.",
         discussion: """
-            Runs the drills of RECOVERY_MAP.md profile by profile, shortest recovery budget first. Each case \
+            Runs the drills of RECOVERY_MAP.md profile by profile, the longest cases first. Each case \
             runs on the fastest provider that supports it. At the end, even after failures, it prints \
             one line for each section, also for the waived ones, and the table of all data, writes one report and metrics.prom, checks the evidence chain and searches its output \
             for secrets. It does not edit RECOVERY_MAP.md, since the gate ignores drills run in a tree with \
@@ -96,8 +96,7 @@ struct GameDayCommand: AsyncParsableCommand {
         ) {
             selection, settings in
             let runner = try Runner(selection, in: DrillEnvironment(settings: settings.forRun()))
-            try await runner.check()
-            return try await runner.drillAll()
+            return try await runner.withoutFaultyDrills()?.drillAll() ?? false
         }
         let ended: GameDayState
         do {

@@ -52,6 +52,7 @@ struct Mutate: AsyncParsableCommand {
         let parts = Set(only.isEmpty ? Part.allCases : only)
         let report = try await Self.report(on: runnable, in: environment, parts: parts, resumes: !new)
         print(json ? try EvidenceJSON.text(report) : Self.text(report))
+        environment.leaveSpares([.ofDrills])
         if !report.isSound { throw ExitStatus.no }
     }
 

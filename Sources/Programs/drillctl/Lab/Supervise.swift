@@ -44,8 +44,13 @@ struct Supervise: AsyncParsableCommand {
         try await Interrupt.guarding("the spare lab") {
             let keeper = try SpareKeeper(of: project)
             defer { keeper.withdraw() }
-            // The caller waits for this, since its snapshot ends with it.
+            let caller = ProcessIdentity(of: getppid())
+            // The caller waits for this, and then leaves its own snapshot behind.
             Self.leaveCaller()
+            async let _ = {
+                await caller?.waitUntilEnded()
+                return TemporaryFolder.removeLeftovers()
+            }()
             try await keeper.keep(lab, of: project)
         }
     }

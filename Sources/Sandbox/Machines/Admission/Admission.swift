@@ -49,6 +49,7 @@ struct Admission: Sendable {
         progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws -> Slot {
         let request = try await queue.join(Demand(memoryMB: memoryMB, cores: cores))
+        RunFolders.onQueueing?()
         let number = request.entry.number
         let said = Latest<String>()
         while true {
@@ -144,6 +145,9 @@ struct Admission: Sendable {
 }
 
 extension RunFolders {
+    /// Called when a sandbox of the current task has its place in the queue, so that callers can order theirs.
+    @TaskLocal package static var onQueueing: (@Sendable () -> Void)?
+
     /// Whether another process waits for room on this host; true if that cannot be found out.
     package func isRoomWanted() async -> Bool {
         (try? await Admission(runs: self).waiting(ofOthers: true)) != 0
@@ -156,10 +160,10 @@ final class Slot: Sendable {
 
     fileprivate init(_ request: SlotQueue.Request) { self.request = request }
 
-    /// Takes over the memory of a sandbox that runs already, and so needs no admission.
-    func inherit(memoryMB: Int) throws {
+    /// Takes over the demand of a sandbox that runs already, and so needs no admission.
+    func inherit(_ demand: Demand) throws {
         var larger = request
-        larger.entry.demand.memoryMB = memoryMB
+        larger.entry.demand = demand
         try larger.note(isAdmitted: true)
     }
 

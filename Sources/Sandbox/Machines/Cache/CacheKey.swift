@@ -30,10 +30,10 @@ package struct CacheKey: Sendable {
         inputs[name] = "file " + (try FileDigest.sha256(of: path))
     }
 
-    /// Adds everything in a folder, except the subfolder `excluded`.
+    /// Adds everything in a folder, except the file or subfolder `excluded`.
     package mutating func add(_ name: String, folder path: String, except excluded: String? = nil) throws {
         let files = try FolderWalk.files(in: path).filter { file in
-            !Self.isLeftByATool(file.path) && !(excluded.map { file.path.hasPrefix("\($0)/") } ?? false)
+            !Self.isLeftByATool(file.path) && !(excluded.map { "\(file.path)/".hasPrefix("\($0)/") } ?? false)
         }
         try add(name, paths: files.map(\.path), in: path)
     }

@@ -55,17 +55,22 @@ extension CheckpointBuilder {
         }
         let request = request(checkpoint.runtime, .checkpoint(checkpoint, strength), purpose: purpose)
         let claim = try await claim(for: request, use: use)
-        let turn: BootTurn?
+        var turn: BootTurn?
+        var work: FileLock?
+        defer {
+            turn?.release()
+            work?.release()
+        }
         do {
             // Virtual machines are admitted with whole cores, so they need not take turns.
-            turn =
-                checkpoint.virtualization == nil
-                ? try await Stages.measure(.claim) { try await BootTurn.take(in: runs) } : nil
+            if checkpoint.virtualization == nil, !plan.machines.isEmpty {
+                turn = try await Stages.measure(.claim) { try await BootTurn.take(in: runs) }
+                work = try await RightOfWay(runs: runs).beginWork(besides: nil)
+            }
         } catch {
             claim.release()
             throw error
         }
-        defer { turn?.release() }
         if use == .drill { progress.note("restoring the lab") }
         let sandbox = try await start(request, claim: claim)
         try await attempt(on: sandbox, isProvisioned: true) {

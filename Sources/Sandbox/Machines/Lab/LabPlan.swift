@@ -8,6 +8,8 @@ package struct LabPlan: Sendable {
     package var folder: String
     /// The cache entry that ``folder`` is in, if it is a copy.
     package var folderEntry: CacheEntry?
+    /// The runbook's path in ``folder``; a case gets its steps from the host, so an edit needs no new sandbox.
+    package var runbook: String?
     /// The machines.
     package var machines: [MachineSpec]
     /// The virtual size of each machine's disk in mebibytes.

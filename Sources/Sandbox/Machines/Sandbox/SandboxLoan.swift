@@ -35,15 +35,16 @@ extension Sandbox {
 extension CheckpointBuilder {
     /// Takes over a sandbox that another process has restored from this checkpoint and the same files.
     ///
-    /// - Parameter ask: Gets the loan, once this host has the cores for a drill.
+    /// - Parameter ask: Gets the loan.
     /// - Returns: Nil if there is no loan.
     package func borrow(_ checkpoint: Checkpoint, by ask: () async throws -> SandboxLoan?) async throws
         -> Sandbox?
     {
         let runtime = checkpoint.runtime
-        // If this throws or returns nil, the slot is given back together with this value.
-        let slot = try await Admission(runs: runs).acquire(memoryMB: 0, cores: runtime.busyCores(of: plan))
-        try slot.inherit(memoryMB: provider.memoryMB(of: plan))
+        // If this throws or returns nil, the slot is given back together with this value. It asks for no core, since
+        // those that are taken may belong to work in the background, which a command must not wait for.
+        let slot = try await Admission(runs: runs).acquire(memoryMB: 0, cores: 0)
+        try slot.inherit(Demand(memoryMB: provider.memoryMB(of: plan), cores: runtime.busyCores(of: plan)))
         guard let loan = try await ask() else { return nil }
         let request = request(runtime, .checkpoint(checkpoint, .disks), purpose: "")
         let lease = Lease(id: loan.id, folder: runs.folder(of: loan.id), lock: nil)

@@ -49,7 +49,7 @@ import Testing
         let pool = try pool(["DRILL_SANDBOXES": "1"])
         let spare = try await pool.acquire(memoryMB: 3000, cores: 0)
         let borrower = try await pool.acquire(memoryMB: 0, deadline: .seconds(20))
-        try borrower.inherit(memoryMB: 3000)
+        try borrower.inherit(Demand(memoryMB: 3000, cores: 1))
         spare.release()
         #expect(try await pool.obstacle(memoryMB: 3000, cores: 1) != nil)
         borrower.release()
