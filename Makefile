@@ -54,7 +54,7 @@ help: ## print this list
 	@printf '  make drill STALE=1             only those whose section has not passed since its last edit\n'
 	@printf '  make drill BAD_NIGHT=1         also found late, started over and struck twice\n'
 	@printf '  make drill TRACE=../trace.txt  record all sockets, and check that none outside a sandbox uses IP\n'
-	@printf '  make bench AGAINST=2.0.0       compare with that release; FILTER chooses first, charts, commits, play or cell\n'
+	@printf '  make bench AGAINST=2.0.0       compare with that release; FILTER chooses first, card, case, gameday, charts, commits, play or cell\n'
 	@printf '  make drill KEEP=1              keep the lab at the step that failed\n'
 	@printf '  make drill CLUSTER_RECOVERY=path/to/your/CLUSTER_RECOVERY.md\n'
 
@@ -65,7 +65,7 @@ setup: ## list what this host lacks, then install it
 up: last_stage := start it
 drill bench soak: last_stage := run the drills
 build: setup ## build everything, tests and drills included
-	@Scripts/build.sh $(if $(last_stage),--chosen-profile '$(last_stage)')
+	@Scripts/build.sh $(if $(last_stage),--chosen-profile '$(last_stage)' $(only_drills))
 
 up: build ## start the lab and leave it running, for experiments
 	@$(drillctl) up
@@ -87,8 +87,11 @@ slices: build ## run all other tests, with container machines and real servers; 
 recordings: build ## run the cases that Tests/Swift/Judges replays, and save them again; FILTER chooses by name
 	@Scripts/pytest Tests/Labs/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')
 
-first-drill: ## set up, build, and run the drill VaultSeal
-	@$(MAKE) --no-print-directory drill FILTER=VaultSeal
+# A kept lab and a trace need drillctl.
+first-drill: ## set up, build, and run one case of the drill VaultSeal
+	@$(MAKE) --no-print-directory drill FILTER=VaultSeal CASES='sealed by an operator' \
+	  $(if $(KEEP)$(TRACE),,only_drills=--only-drills)
+	@echo '`make drill FILTER=VaultSeal` runs all cases of this drill, and `make drill` runs all drills.'
 
 drill: build ## set up, build, run the drills, and print their verdicts
 	@Scripts/drill.sh

@@ -76,10 +76,10 @@ func program(_ name: String, _ imports: [Target.Dependency]) -> Target {
 }
 
 /// A C library of the host.
-func library(_ name: String, pkgConfig: String, apt: [String], brew: String) -> Target {
+func library(_ name: String, pkgConfig: String, apt: [String]) -> Target {
     .systemLibrary(
         name: name, path: "Sources/Support/\(name)", pkgConfig: pkgConfig,
-        providers: [.apt(apt), .brew([brew])])
+        providers: [.apt(apt)])
 }
 
 /// The tests of one module.
@@ -109,12 +109,11 @@ let package = Package(
         .package(url: "https://github.com/hummingbird-project/swift-mustache", .upToNextMinor(from: "2.1.1")),
     ],
     targets: [
-        library("CCurl", pkgConfig: "libcurl", apt: ["libcurl4-openssl-dev"], brew: "curl"),
+        library("CCurl", pkgConfig: "libcurl", apt: ["libcurl4-openssl-dev"]),
         library(
-            "CCMark", pkgConfig: "libcmark-gfm", apt: ["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"],
-            brew: "cmark-gfm"),
-        library("CPQ", pkgConfig: "libpq", apt: ["libpq-dev"], brew: "libpq"),
-        library("CCrypto", pkgConfig: "libcrypto", apt: ["libssl-dev"], brew: "openssl"),
+            "CCMark", pkgConfig: "libcmark-gfm", apt: ["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"]),
+        library("CPQ", pkgConfig: "libpq", apt: ["libpq-dev"]),
+        library("CCrypto", pkgConfig: "libcrypto", apt: ["libssl-dev"]),
         .plugin(
             name: "EmbedPython", capability: .buildTool(), path: "Sources/Support/EmbedPython",
             exclude: ["embed.sh"]),
@@ -358,32 +357,10 @@ let package = Package(
     swiftLanguageModes: [.v6]
 )
 
-/// The name of a target of this package, with those of all that it depends on.
-@MainActor func withDependencies(_ name: String) -> Set<String> {
-    (package.targets.first { $0.name == name }?.dependencies ?? []).reduce(into: [name]) { names, next in
-        switch next {
-        case .byNameItem(let other, _), .targetItem(let other, _):
-            if !names.contains(other) { names.formUnion(withDependencies(other)) }
-        default: break
-        }
-    }
-}
-
-// SwiftPM links all tests into one program, so some can only be built without the others if those are not there.
-// DRILLS_ONLY is 1 for the drills, 0 for all, or the name of a module for its tests. Who names a profile means the drills.
-if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_PROFILE"].map({ _ in "1" }) {
-    if only == "1" {
-        package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
-    } else if package.targets.contains(where: { $0.name == only + "Tests" }) {
-        var needed = withDependencies(only + "Tests")
-        // A sandbox starts these programs, which no module imports.
-        if needed.contains("Boundary") { needed.formUnion(withDependencies("ledger-client") + ["keyless"]) }
-        package.targets.removeAll { !needed.contains($0.name) && $0.type != .plugin }
-        package.products.removeAll { !needed.contains($0.name) }
-    } else if !["", "0"].contains(only) {
-        stop(
-            "DRILLS_ONLY=\(only) is neither 1 nor the name of a module that has tests, such as Runbooks")
-    }
+// `swift test` compiles every target, and the project's own tests are a third of that. So they are there only with
+// DRILLS_ONLY=0, which `make test` sets.
+if Context.environment["DRILLS_ONLY"] != "0" {
+    package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
 }
 
 #if os(macOS)
@@ -413,17 +390,15 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
         )
     }
     // A lab needs Linux. So the same suites are built with two small modules that have them run in the VM.
-    if ["", "0", "1"].contains(Context.environment["DRILLS_ONLY"] ?? "") {
-        package.dependencies = []
-        package.products = []
-        package.targets.removeAll { $0.name != "Drills" }
-        package.targets += [
-            .target(name: "DrillKit", path: "Sources/Mac/DrillKit", swiftSettings: strict),
-            .target(
-                name: "DrillTesting", dependencies: ["DrillKit"], path: "Sources/Mac/DrillTesting",
-                swiftSettings: strict),
-        ]
-    }
+    package.dependencies = []
+    package.products = []
+    package.targets.removeAll { $0.name != "Drills" }
+    package.targets += [
+        .target(name: "DrillKit", path: "Sources/Mac/DrillKit", swiftSettings: strict),
+        .target(
+            name: "DrillTesting", dependencies: ["DrillKit"], path: "Sources/Mac/DrillTesting",
+            swiftSettings: strict),
+    ]
 #else
     if isSwiftTooOld { stop("This package needs Swift 6.3 or newer: https://www.swift.org/install/linux/") }
     // Every program needs these headers, and few hosts have them by chance. Without this check, a first `swift test` would

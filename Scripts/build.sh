@@ -1,7 +1,7 @@
 #!/bin/bash
-# build.sh [--chosen-profile LAST-STAGE]: builds the programs and the tests. It prints its progress and its errors, and logs
-# the rest. With that option, a first build also builds the chosen profile's lab while the compiler runs. LAST-STAGE says
-# what follows then, such as "run the drills".
+# build.sh [--chosen-profile LAST-STAGE [--only-drills]]: builds the programs and the tests. It prints its progress and its
+# errors, and logs the rest. With that option, a first build also builds the chosen profile's lab while the compiler runs.
+# LAST-STAGE says what follows then, such as "run the drills". With --only-drills, a first build leaves out drillctl.
 set -euo pipefail
 
 cd "$(dirname "$0")/.."
@@ -76,10 +76,12 @@ if [ "${1-}" = --chosen-profile ] && [ -f "$profile/profile.yml" ] && [ -n "$is_
     build "stage 2 of 4: compile the engine, and download the lab's tools meanwhile" --product prebuild
     ! kill -0 "$other" 2>/dev/null || echo "build: waiting for the download of the lab's tools and image" >&2
     await
-    echo 'build: stage 3 of 4: build the lab, and compile drillctl meanwhile' >&2
+    echo 'build: stage 3 of 4: build the lab, and compile the rest meanwhile' >&2
     beside .build/debug/prebuild
     # `--build-tests` would also compile the plugins of ArgumentParser, and that library a second time for them.
-    for product in drillctl ledger-client drill-gate recovery-drillsPackageTests; do build '' --product "$product"; done
+    products=(ledger-client recovery-drillsPackageTests)
+    [ "${3-}" = --only-drills ] || products+=(drill-gate drillctl)
+    for product in "${products[@]}"; do build '' --product "$product"; done
     await
     echo "build: stage 4 of 4: $last" >&2
 else

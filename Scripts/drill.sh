@@ -8,14 +8,18 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 built=$(swift build --build-system native --show-bin-path)
 drillctl=$built/drillctl
-# `swift test list` prints the same, but compiles all manifests again whenever a variable has changed.
-tests=${FILTER:+$("$built/recovery-drillsPackageTests.xctest" --testing-library swift-testing --list-tests)}
-DRILL_OTHERS=$("$drillctl" explain --chosen-by-make <<<"$tests")
-export DRILL_OTHERS
-[ -n "$DRILL_OTHERS" ] || { echo 'no drill is stale, so none is run'; exit 0; }
+# `make first-drill` names one drill, and has not compiled drillctl.
+chosen=${FILTER:-}
+if [ -e "$drillctl" ]; then
+    # `swift test list` prints the same, but compiles all manifests again whenever a variable has changed.
+    tests=${FILTER:+$("$built/recovery-drillsPackageTests.xctest" --testing-library swift-testing --list-tests)}
+    chosen=$("$drillctl" explain --chosen-by-make <<<"$tests")
+    [ -n "$chosen" ] || { echo 'no drill is stale, so none is run'; exit 0; }
+    # The checkpoint is built before the drills, so that the machines of a build that fails are kept.
+    checkpoint=$("$drillctl" checkpoint)
+fi
+export DRILL_OTHERS=$chosen
 
-# The checkpoint is built before the drills, so that the machines of a build that fails are kept.
-checkpoint=$("$drillctl" checkpoint)
 # If its output is no terminal, `swift test` holds back what a test prints until the test ends, and loses it when it is
 # killed. So the drills' progress takes a way around it.
 if [ ! -t 1 ]; then

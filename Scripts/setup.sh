@@ -54,12 +54,7 @@ vms=$tests
 [ -n "$is_installed" ] || command -v swift >/dev/null || die "there is no swift on PATH: unpack a Swift 6.3 or newer toolchain and add its usr/bin"
 
 if [ "$(uname -s)" = Darwin ]; then
-    say "macOS: the package should build here, and the tests that do not need Linux should run."
-    say "macOS: the lab needs Linux namespaces. Run it inside one Linux VM (docs/reference/mac.md); drills fail here."
-    for library in libcurl libcmark-gfm libpq libcrypto; do
-        pkg-config --exists "$library" 2>/dev/null ||
-            die "$library is missing: brew install pkg-config curl cmark-gfm libpq openssl, and name curl's and libpq's pkgconfig folders in PKG_CONFIG_PATH"
-    done
+    say "macOS: the lab needs Linux, so make and drillctl set up a VM by themselves (docs/reference/mac.md)."
     exit 0
 fi
 

@@ -25,7 +25,7 @@ Scripts/dev/test-output.py progress "$events" <"$scratch/events" &
 progress=$!
 # Held open here, so that the reader also sees an end if `swift test` fails before it opens the stream.
 exec 3>"$scratch/events"
-swift test --build-system native --skip-build --disable-xctest --skip '^Drills\.' \
+DRILLS_ONLY=0 swift test --build-system native --skip-build --disable-xctest --skip '^Drills\.' \
     --event-stream-output-path "$scratch/events" --event-stream-version 0 "$@" >"$log" 2>&1 3>&-
 status=$?
 exec 3>&-
