@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """bench-release.py RELEASE ROUNDS FILTER: times what an operator waits for, with a release and with this checkout.
 
-The two take turns. FILTER is a regular expression that chooses among `first`, `charts`, `commits`, `play` and
-`cell`. Each row is printed as soon as it is measured. The release is built in .build/release-COMMIT. The files
-.build/bench-*.log show where the time went.
+The two take turns. FILTER is a regular expression that chooses among the names of MEASUREMENTS. Each row is printed
+as soon as it is measured. The release is built in .build/release-COMMIT. The files .build/bench-*.log show where the time
+went.
 """
 
+import json
 import os
 import re
 import shutil
@@ -15,7 +16,9 @@ import sys
 import tempfile
 import time
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -35,6 +38,8 @@ COMMITS = {
 }
 # The first starts a pod, and the second does not.
 CHARTS = ["ok-tag", "ok-route"]
+GAME_DAY = ["VaultSeal", "DatabaseDrop", "BadPolicy", "NodeKill"]
+ONE_CASE = ["run", "VaultSeal", "--case=sealed by an operator"]
 GIT = ["git", "-c", "user.name=bench", "-c", "user.email=bench@example.org"]
 
 
@@ -88,16 +93,22 @@ def commit_all(project: Path) -> None:
     run([*GIT, "commit", "--quiet", "--message=Bench"], project)
 
 
-def first_command(commit: str) -> list[float]:
-    """What `make first-drill` runs, in a new clone and with an empty cache. Older releases lack that target."""
+def log(name: str, lines: list[tuple[float, str]]) -> None:
+    with open(TOP / f".build/bench-{name}.log", "a") as file:
+        file.write("".join(f"{at:5.1f} s  {line}" for at, line in lines))
+
+
+def first_command(command: str, commit: str) -> list[float]:
+    """Runs a command of the README in a new clone, with an empty cache."""
     with tempfile.TemporaryDirectory(dir="/var/tmp") as scratch:
-        # The later measurements need the release's program.
-        folder = Path(scratch, "clone") if commit == "HEAD" else folder_of(commit)
+        folder = Path(scratch, "clone")
         clone(commit, folder)
-        command = ["make", "drill", "PROFILE=cluster", "FILTER=VaultSeal"]
-        lines = timed_lines(command, folder, DRILL_CACHE=f"{scratch}/cache", CI="true")
-    (TOP / f".build/bench-first-{commit}.log").write_text("".join(f"{at:4.0f} s  {line}" for at, line in lines))
-    return [next(at for at, line in lines if re.match(r"VaultSeal / .*: passed", line)), lines[-1][0]]
+        # `swift test` holds its output back, so the verdicts' files say when they were written.
+        began = time.time()
+        lines = timed_lines(["sh", "-ec", command], folder, DRILL_CACHE=f"{scratch}/cache", CI="true")
+        first = min(file.stat().st_mtime for file in folder.glob("evidence/**/verdict.json")) - began
+    log("first", lines)
+    return [first, lines[-1][0]]
 
 
 def processor_seconds() -> float:
@@ -107,7 +118,7 @@ def processor_seconds() -> float:
 
 
 class Operator:
-    """Edits one project, and applies each edit with one program."""
+    """Edits one project, and tries each edit with one program."""
 
     def __init__(self, commit: str) -> None:
         self.program, self.folder = program_of(commit), TOP
@@ -137,14 +148,16 @@ class Operator:
             time.sleep(1)
 
     def apply(self, status: int = 0) -> tuple[float, float]:
+        return self.type("apply", status=status)
+
+    def type(self, *arguments: str, status: int = 0) -> tuple[float, float]:
         """Returns the seconds until the early answer, or else the verdict, and until the end of the command."""
         self.pause()
         began = time.monotonic()
-        lines = timed_lines([self.program, "apply"], self.folder, status, DRILL_SPARE="1")
+        lines = timed_lines([self.program, *arguments], self.folder, status, DRILL_SPARE="1")
         whole = time.monotonic() - began
         self.end_of_pause = time.monotonic() + PAUSE
-        with open(TOP / ".build/bench-changes.log", "a") as log:
-            log.write("".join(f"{at:5.1f} s  {line}" for at, line in lines))
+        log(arguments[0], lines)
         return next((at for at, line in lines if "this is no verdict yet" in line), whole), whole
 
     def leave(self) -> float:
@@ -208,13 +221,67 @@ def edited_play(commit: str) -> list[float]:
         return [operator.apply()[1], operator.leave()]
 
 
+@contextmanager
+def author_of_cluster(commit: str) -> Iterator[Operator]:
+    """He works in a clone, and has run one case."""
+    operator = Operator(commit)
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as scratch:
+        operator.folder = Path(scratch, "clone")
+        clone(commit, operator.folder)
+        operator.type(*ONE_CASE)
+        operator.began = processor_seconds()
+        yield operator
+
+
+def one_case(commit: str) -> list[float]:
+    with author_of_cluster(commit) as operator:
+        operator.append("Fixtures/cluster/CLUSTER_RECOVERY.md", "<!-- {} -->\n")
+        return [operator.type(*ONE_CASE)[1], operator.leave()]
+
+
+def recoveries(project: Path) -> dict[tuple[str, str], float]:
+    """The last recovery time of each case by the clock, and so without the minutes of manual steps."""
+    seconds = {}
+    for file in sorted(project.glob("evidence/**/verdict.json"), key=lambda file: file.stat().st_mtime):
+        verdict = json.loads(file.read_text())
+        if verdict["result"] != "passed":
+            sys.exit(f"bench: error: {verdict['drill']} / {verdict['case']}: {verdict['reason']}")
+        at = {entry["kind"]: entry["at"] for entry in map(json.loads, file.with_name("journal.jsonl").open())}
+        seconds[verdict["drill"], verdict["case"]] = at["whole"] - at["inject"] - verdict.get("waitedSeconds", 0)
+    return seconds
+
+
+def game_day(commit: str) -> list[float]:
+    """This checkout also runs each case alone, to show how much the game day lengthens a recovery."""
+    with author_of_cluster(commit) as operator:
+        operator.leave()
+        recovery_map = operator.folder / "RECOVERY_MAP.md"
+        others = rf"(?m)^\| cluster \|[^|]*\|(?! ({'|'.join(GAME_DAY)}) ).*\n"
+        recovery_map.write_text(re.sub(others, "", recovery_map.read_text()))
+        commit_all(operator.folder)
+        operator.began = processor_seconds()
+        # It fails for the sections that have lost their rows.
+        seconds = [operator.type("gameday", "--profile=cluster", status=1)[1], operator.leave()]
+        together = recoveries(operator.folder)
+        if commit == "HEAD":
+            run([operator.program, "run", *GAME_DAY], operator.folder, DRILL_SANDBOXES="1")
+            for (drill, case), alone in recoveries(operator.folder).items():
+                print(f"bench: {drill} / {case}: {together[drill, case]:.1f} s, alone {alone:.1f} s", file=sys.stderr)
+        return seconds
+
+
 class Measurement(NamedTuple):
     columns: list[str]
     turn: Callable[[str], list[float]]
 
 
 MEASUREMENTS = {
-    "first": Measurement(["first verdict", "whole command"], first_command),
+    "first": Measurement(["first verdict", "whole command"], partial(first_command, "make first-drill")),
+    "card": Measurement(
+        ["first verdict", "whole command"], partial(first_command, "make setup; swift test --filter VaultSeal")
+    ),
+    "case": Measurement(["one case", "processor"], one_case),
+    "gameday": Measurement(["four drills", "processor"], game_day),
     "charts": Measurement([*CHARTS, f"first answer to {CHARTS[0]}", "processor"], same_base),
     "commits": Measurement([*COMMITS, "all five", "processor"], five_commits),
     "play": Measurement(["edited play", "processor"], edited_play),
