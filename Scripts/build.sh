@@ -47,14 +47,17 @@ beside() {
     other=$!
 }
 
-# Waits for that command. If it has failed, a later one does its work again.
+# Waits for that command, and returns its status. If it has failed, a later one does its work again.
 await() {
-    wait "$other" || true
+    local status=0
+    wait "$other" || status=$?
     other=''
+    return "$status"
 }
 
 # Swift may not compile a file again that sees a changed type only through another module, and that file's code then crashes.
-if built=$(.build/debug/drillctl --version 2>/dev/null) && ! grep -qF "\"$built\"" Sources/Formats/Evidence/PackageVersion.swift; then
+if built=$(.build/debug/drillctl --version 2>/dev/null || cat .build/debug/version 2>/dev/null) &&
+    ! grep -qF "\"$built\"" Sources/Formats/Evidence/PackageVersion.swift; then
     echo "build: removing the build of version $built" >&2
     swift package --build-system native clean
 fi
@@ -75,17 +78,19 @@ if [ "${1-}" = --chosen-profile ] && [ -f "$profile/profile.yml" ] && [ -n "$is_
     beside .build/debug/prefetch "$PWD/$profile" >>"$log"
     build "stage 2 of 4: compile the engine, and download the lab's tools meanwhile" --product prebuild
     ! kill -0 "$other" 2>/dev/null || echo "build: waiting for the download of the lab's tools and image" >&2
-    await
+    await || true
     echo 'build: stage 3 of 4: build the lab, and compile the rest meanwhile' >&2
     beside .build/debug/prebuild
     # `--build-tests` would also compile the plugins of ArgumentParser, and that library a second time for them.
     products=(ledger-client recovery-drillsPackageTests)
     [ "${3-}" = --only-drills ] || products+=(drill-gate drillctl)
     for product in "${products[@]}"; do build '' --product "$product"; done
-    await
+    # Only drillctl keeps the machines of a lab whose build fails.
+    await || build 'compiling drillctl' --product drillctl
     echo "build: stage 4 of 4: $last" >&2
 else
     build 'compiling drillctl and the tests' --build-tests
 fi
 mv "$begun" .build/debug/begun
+grep -om1 '"[0-9.]*"' Sources/Formats/Evidence/PackageVersion.swift | tr -d '"' >.build/debug/version
 touch .build/debug/ended

@@ -90,29 +90,31 @@ package struct Runner: Sendable {
     /// Starts all cases and gates in their order, as many at once as the host has room for.
     ///
     /// - Parameter stopsEarly: Whether the first case or gate that does not pass cancels the others.
-    /// - Returns: False if a case or gate threw an error, which its verdict may not show.
+    /// - Returns: The titles of the cases and gates that threw an error, which their verdicts may not show.
     package func drillAll(
         stopsEarly: Bool = false, preparing prepare: Preparation = { try await $0.prepare() }
     )
-        async throws -> Bool
+        async throws -> [String]
     {
         var prepared = try await prepare(environment)
         prepared.observesAgain = !chosen.gates.isEmpty
         let lab = prepared
         let run = run
-        let isClean = await withTaskGroup(of: Verdict.Result?.self) { group in
+        let thrown = await withTaskGroup(of: (hasPassed: Bool, thrown: String?).self) { group in
             func add(_ name: String, _ body: @escaping @Sendable () async throws -> Verdict.Result) async {
                 let (untilQueued, queueing) = AsyncStream<Never>.makeStream()
                 group.addTask {
                     defer { queueing.finish() }
                     do {
-                        return try await RunFolders.$onQueueing.withValue(queueing.finish, operation: body)
+                        let result = try await RunFolders.$onQueueing.withValue(
+                            queueing.finish, operation: body)
+                        return (result == .passed, nil)
                     } catch {
-                        guard !Task.isCancelled else { return nil }
+                        guard !Task.isCancelled else { return (false, nil) }
                         let words =
                             (try? lab.redactor())?.redact("\(error)") ?? "no lab could be started for it"
                         Reporter.shared.tell("\(name): \(words)")
-                        return nil
+                        return (false, name)
                     }
                 }
                 for await _ in untilQueued {}
@@ -126,19 +128,19 @@ package struct Runner: Sendable {
             for gate in chosen.gates {
                 await add(gate.name) { try await lab.check(gate, in: run).verdict.result }
             }
-            var isClean = true
-            for await result in group where result != .passed {
-                isClean = isClean && result != nil
+            var thrown: [String] = []
+            for await ending in group where !ending.hasPassed {
+                if let name = ending.thrown { thrown.append(name) }
                 if stopsEarly { group.cancelAll() }
             }
-            return isClean
+            return thrown
         }
         // Write the JUnit file here too, because a game day calls this and never calls `conclude`.
         if let folder = run.folders?.evidence {
             try JUnitSuite(VerdictList(run: folder), of: environment.profile.name, missing: []).write(
                 into: folder)
         }
-        return isClean
+        return thrown
     }
 
     /// Prints the table of verdicts, writes them as JUnit, and searches the evidence for secrets.

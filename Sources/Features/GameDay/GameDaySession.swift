@@ -8,8 +8,8 @@ import Runbooks
 
 /// Runs a game day: the cases of a profile share one queue, without those that have already passed or failed.
 package struct GameDaySession: Sendable {
-    /// Runs some cases of one profile as one run, and returns false if a case ended in an error.
-    package typealias Drilling = @Sendable (Selection, Settings) async throws -> Bool
+    /// Runs some cases of one profile as one run, and returns the titles of those that ended in an error.
+    package typealias Drilling = @Sendable (Selection, Settings) async throws -> [String]
 
     private let plan: GameDayPlan
     private let store: EvidenceStore
@@ -53,18 +53,21 @@ package struct GameDaySession: Sendable {
         let progress = Task { await sayProgress(of: open, on: begun, by: forecast) }
         defer { progress.cancel() }
         for profile in plan.profiles {
-            let cases = open.filter { $0.profile == profile }
-            let isClean = try await drill(cases, of: profile, on: state)
-            let board = try GameDayBoard(state, in: store)
-            let unanswered = board.unanswered(among: cases).map { "\($0.drill) / \($0.name)" }
-            if !unanswered.isEmpty {
-                say("\(profile): neither passed nor failed: \(unanswered.joined(separator: "; "))")
-            } else if !isClean {
-                state.problems =
-                    (state.problems ?? []) + [
-                        "\(profile): every case has a verdict, but one ended in an error"
-                    ]
-                try shelf.save(state)
+            let byProvider = Dictionary(grouping: open.filter { $0.profile == profile }) {
+                providers[$0] ?? ""
+            }
+            for (provider, cases) in byProvider.sorted(by: { $0.key < $1.key }) {
+                let thrown = await drill(cases, of: profile, on: provider, in: state)
+                let board = try GameDayBoard(state, in: store)
+                // A case with a verdict is not run again, so its error must outlive a Ctrl-C.
+                for one in cases where thrown.contains(one.title) && board.hasAnswer(one) {
+                    let problem = "\(profile) \(one.title): it has a verdict, but ended in an error"
+                    state.problems = (state.problems ?? []) + [problem]
+                    try shelf.save(state)
+                }
+                try Task.checkCancellation()
+                let unanswered = board.unanswered(among: cases).map(\.title).joined(separator: "; ")
+                if !unanswered.isEmpty { say("\(profile): neither passed nor failed: \(unanswered)") }
             }
         }
         state.running = nil
@@ -104,24 +107,20 @@ package struct GameDaySession: Sendable {
         } while (try? await Task.sleep(for: .seconds(300))) != nil
     }
 
-    /// Drills cases in their order, in one run for each provider; an error ends only that run.
-    private func drill(_ cases: [AskedCase], of profile: String, on day: GameDayState) async throws -> Bool {
-        var isClean = true
-        for (provider, own) in Dictionary(grouping: cases, by: { providers[$0] ?? "" }).sorted(by: {
-            $0.key < $1.key
-        }) {
-            var settings = Settings.current.with(profile: profile, provider: provider)
-            settings.gameDay = day.id
-            settings.holdsFailedLabs = false
-            do {
-                if try await !drill(selection(of: own, in: profile), settings) { isClean = false }
-            } catch {
-                if !Task.isCancelled { Reporter.shared.tell("\(profile): \(error)") }
-                isClean = false
-            }
-            try Task.checkCancellation()
+    /// Drills cases in their order as one run, and returns the titles of those that ended in an error.
+    private func drill(_ cases: [AskedCase], of profile: String, on provider: String, in day: GameDayState)
+        async -> [String]
+    {
+        var settings = Settings.current.with(profile: profile, provider: provider)
+        settings.gameDay = day.id
+        settings.holdsFailedLabs = false
+        do {
+            return try await drill(selection(of: cases, in: profile), settings)
+        } catch {
+            guard !Task.isCancelled else { return [] }
+            Reporter.shared.tell("\(profile): \(error)")
+            return cases.map(\.title)
         }
-        return isClean
     }
 
     /// Selects exactly these cases, plus their variants that do not apply, which the run only lists.
@@ -136,4 +135,8 @@ package struct GameDaySession: Sendable {
         }
         return selection
     }
+}
+
+extension AskedCase {
+    fileprivate var title: String { "\(drill) / \(name)" }
 }

@@ -12,7 +12,7 @@ struct BootReadsTests {
         for name in ["keys", "state"] { try Data("text".utf8).write(to: safe.appending(path: name)) }
         let reads = BootReads(safe: safe.path, list: folder.appending(path: "list").path)
 
-        try await reads.record {}
+        // Nothing is known before a boot.
         #expect(reads.mayInclude(["state"]) && !reads.mayInclude([]))
 
         try await reads.record { _ = try Data(contentsOf: safe.appending(path: "keys")) }

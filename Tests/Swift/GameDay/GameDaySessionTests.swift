@@ -47,7 +47,7 @@ final class GameDaySessionTests: Sendable {
                 (verdict.result, verdict.reason) = (result, "for the test")
                 try evidence.finish(verdict)
             }
-            return isClean
+            return isClean ? [] : ["VaultSeal / its pod deleted"]
         }
         let session = GameDaySession(
             plan, of: [try checkout.profile(named: "cluster")], on: Providers.all, in: store, say: { _ in },

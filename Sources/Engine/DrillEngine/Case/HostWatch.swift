@@ -46,11 +46,13 @@ final class HostWatch: Sendable {
     }
 
     /// Waits until the host's other labs give way to a recovery, which they do until ``endRecovery()``.
-    func beginRecovery() async throws {
+    func announceRecovery() async throws {
         endRecovery()
-        let recovery = try await sandbox.beginRecovery()
+        let recovery = try await sandbox.announceRecovery()
         state.withLock { $0.recovery = recovery }
     }
+
+    func noteFault() { state.withLock { $0.recovery?.startClock() } }
 
     /// Returns the host's load during the recovery; nil if that has ended before.
     @discardableResult func endRecovery() -> Verdict.HostLoad? {

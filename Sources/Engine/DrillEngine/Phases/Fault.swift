@@ -25,12 +25,12 @@ struct Inject: Phase {
         async throws -> Double
     {
         let name = "\(fault.kind) on \(fault.target)"
-        try await lab.host.beginRecovery()
         try await unprovenOnError(cause, "\(name) could not be prepared") { try await fault.prepare() }
         let isFirstFault = record.injected == nil
         if isFirstFault { await lab.trace(\.beforeFault, &record) }
         let moment = try lab.mark(
             .inject(.init(fault: fault.kind, target: fault.target, detail: "from steady state")))
+        lab.host.noteFault()
         lab.say("injecting \(name)")
         try await unprovenOnError(cause, "\(name) could not be injected") { try await fault.inject() }
         return moment

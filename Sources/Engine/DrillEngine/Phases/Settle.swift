@@ -191,6 +191,8 @@ struct Settle: Phase {
     private func lostData(in lab: CaseContext, _ record: CaseRecord) async -> [String] {
         guard let rules = record.rules, let after = await survey(of: lab, record) else { return [] }
         var record = record
+        // The quiet run would give way to this recovery, which has failed.
+        lab.host.endRecovery()
         try? await lab.addPlainRuns(to: &record)
         return record.survey?.compare(after, by: rules).differences.filter(\.isLostData).facts ?? []
     }

@@ -83,6 +83,8 @@ struct Steady: Phase {
     let scenario: Scenario
 
     func run(in lab: CaseContext, _ record: inout CaseRecord) async throws {
+        // A later wait for the other labs would add to the writes that a restore loses. A person may take hours.
+        if !record.section.isByHand { try await lab.host.announceRecovery() }
         // To save time, the probes run while the clients start.
         let runProbes = scenario.steady
         async let probes = runProbes()

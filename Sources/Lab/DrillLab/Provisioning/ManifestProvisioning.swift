@@ -33,7 +33,8 @@ struct ManifestProvisioning: LabRecipe {
             machines: machines,
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0))
         plan.folderEntry = snapshot
-        plan.runbook = profile.manifest.runbook.path
+        let bootsByRunbook = profile.afterBoot.contains { $0 is SectionAction }
+        plan.runbook = bootsByRunbook ? nil : profile.manifest.runbook.path
         plan.playsNeedVMs = !profile.needs.isEmpty
         if profile.manifest.base == BuiltInBase.threeNodes { plan.sharedFolder = BuiltInBase.volumes }
         for (entry, machine) in zip(entries, machines) {

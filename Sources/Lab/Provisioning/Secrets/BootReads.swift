@@ -21,12 +21,19 @@ package struct BootReads {
         let never = [timespec(), timespec(tv_sec: 0, tv_nsec: Self.omit)]
         for path in paths { utimensat(AT_FDCWD, "\(safe)/\(path)", never, AT_SYMLINK_NOFOLLOW) }
         try await steps()
-        let read = paths.filter { path in
-            var status = stat()
-            return lstat("\(safe)/\(path)", &status) != 0 || status.st_atim.tv_sec != 0
-        }
-        // A file system with `noatime` shows no read at all, and then nothing is known.
-        if !read.isEmpty { try JSONEncoder().encode(read).write(to: list) }
+        let read = paths.filter(wasRead)
+        if try showsReads() { try JSONEncoder().encode(read).write(to: list) }
+    }
+
+    /// Tries it out, since a file system may be mounted with `noatime` or `nodiratime`.
+    private func showsReads() throws -> Bool {
+        _ = try FileManager.default.contentsOfDirectory(atPath: safe)
+        return wasRead("")
+    }
+
+    private func wasRead(_ path: String) -> Bool {
+        var status = stat()
+        return lstat("\(safe)/\(path)", &status) != 0 || status.st_atim.tv_sec != 0
     }
 
     /// Whether a boot may depend on some of these files or folders; the store itself has the empty path.

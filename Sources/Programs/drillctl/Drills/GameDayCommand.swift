@@ -96,7 +96,7 @@ struct GameDayCommand: AsyncParsableCommand {
         ) {
             selection, settings in
             let runner = try Runner(selection, in: DrillEnvironment(settings: settings.forRun()))
-            return try await runner.withoutFaultyDrills()?.drillAll() ?? false
+            return try await runner.withoutFaultyDrills()?.drillAll() ?? []
         }
         let ended: GameDayState
         do {

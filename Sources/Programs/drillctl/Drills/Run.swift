@@ -67,7 +67,7 @@ extension Runner {
     /// Runs all chosen cases, prints the verdicts and returns whether they passed; a failed build keeps its machines.
     func passes(stopsEarly: Bool = false) async throws -> Bool {
         let isClean = try await Interrupt.guarding("the run") {
-            try await drillAll(stopsEarly: stopsEarly) { try await Supervisor.prepare($0) }
+            try await drillAll(stopsEarly: stopsEarly) { try await Supervisor.prepare($0) }.isEmpty
         }
         return try hasPassed(expectsAll: !stopsEarly) && isClean
     }

@@ -61,7 +61,7 @@ extension GatePlan {
     ) async throws -> Bool {
         let outcome = try await Interrupt.guarding("the run") {
             let lab = try await Supervisor.prepare(environment)
-            async let isClean = runner?.drillAll(stopsEarly: true) { _ in lab } ?? true
+            async let isClean = runner?.drillAll(stopsEarly: true) { _ in lab }.isEmpty ?? true
             var reports: [MutationReport] = []
             for cases in drills where reports.allSatisfy(\.isSound) {
                 reports.append(

@@ -4,7 +4,7 @@ import Foundation
 /// Keeps the work on other labs from lengthening a recovery that is being timed, among all processes of this user.
 ///
 /// A boot or a survey fills two cores, and doubles the time of a recovery beside it. So they wait for each other, unless
-/// the host has idle cores. Every wait is bounded, and an error ends it, since only a measurement depends on it.
+/// the host has idle cores. Every wait is bounded, since only a measurement depends on it.
 struct RightOfWay: Sendable {
     let runs: RunFolders
     /// A short recovery may need the processors at any moment, so their idleness says little in its first seconds.
@@ -19,37 +19,46 @@ struct RightOfWay: Sendable {
     private var recoveries: String { "\(runs.root)/recoveries" }
 
     /// Waits for the recoveries of other sandboxes; new ones wait until the returned lock is released.
-    func beginWork(besides own: String?) async throws -> FileLock? {
-        try await wait(atMost: .seconds(300)) {
-            agesOfRecoveries(besides: own).min().map { $0 < shortRecovery.seconds ? 2 : 0.75 }
-        }
+    ///
+    /// - Parameter sandbox: Nil if the work is to start one.
+    func beginWork(in sandbox: String?) async throws -> FileLock? {
+        try await waitForRecoveries(in: sandbox)
         // The lock is refused for a moment while a recovery tests it.
         return try? await eventually("the work may begin", within: .seconds(1)) {
             try FileLock.attempt(workFile, .shared)
         }
     }
 
-    /// Waits for the work in progress; new work waits until the returned lock is removed.
+    /// Waits for the other labs; their new work waits until the returned lock is removed.
     func beginRecovery(of sandbox: String) async throws -> FileLock? {
         try HostFiles.makePrivateFolder(recoveries)
+        try await waitForRecoveries(in: sandbox)
         let lock = try? await eventually("the recovery is announced", within: .seconds(1)) {
             try FileLock.attempt("\(recoveries)/\(sandbox)", .exclusive)
         }
-        try await wait(atMost: .seconds(120)) {
+        try await wait(atMost: .seconds(60)) {
             (try? FileLock.attempt(workFile, .exclusive)) == nil ? 1.5 : nil
         }
         lock?.touch()
         return lock
     }
 
-    /// In seconds; the files of dead processes are removed.
-    private func agesOfRecoveries(besides own: String?) -> [Double] {
+    /// A lab that runs already waits less, since its data changes with its age, and not at all during its own recovery.
+    private func waitForRecoveries(in sandbox: String?) async throws {
+        guard !agesOfRecoveries.keys.contains(where: { $0 == sandbox }) else { return }
+        try await wait(atMost: .seconds(sandbox == nil ? 300 : 30)) {
+            agesOfRecoveries.values.min().map { $0 < shortRecovery.seconds ? 2 : 0.75 }
+        }
+    }
+
+    /// In seconds, by sandbox; the files of dead processes are removed.
+    private var agesOfRecoveries: [String: Double] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: recoveries)) ?? []
-        return names.filter { $0 != own }.compactMap { name in
+        return names.reduce(into: [:]) { ages, name in
             let path = "\(recoveries)/\(name)"
             (try? FileLock.attempt(path, .exclusive))?.remove()
             let began = (try? FileManager.default.attributesOfItem(atPath: path))?[.modificationDate] as? Date
-            return began.map(Date.now.timeIntervalSince)
+            ages[name] = began.map(Date.now.timeIntervalSince)
         }
     }
 
@@ -68,10 +77,16 @@ struct RightOfWay: Sendable {
 
 /// A recovery that is being timed, to which the other labs of this host give way until it ends.
 package struct TimedRecovery: Sendable {
-    fileprivate let lock: FileLock?
-    private let began = ProcessorTimes.current()
+    private let lock: FileLock?
+    private var began = ProcessorTimes.current()
 
     fileprivate init(lock: FileLock?) { self.lock = lock }
+
+    /// Notes that the fault comes now.
+    package mutating func startClock() {
+        lock?.touch()
+        began = .current()
+    }
 
     /// Returns how many of the host's cores were busy meanwhile.
     @discardableResult package func end() -> (busy: Double, of: Int) {
@@ -88,7 +103,7 @@ extension Sandbox {
     }
 
     /// Waits until the other labs have paused their boots and surveys.
-    package func beginRecovery() async throws -> TimedRecovery {
+    package func announceRecovery() async throws -> TimedRecovery {
         TimedRecovery(lock: try await rightOfWay?.beginRecovery(of: id))
     }
 
@@ -96,7 +111,7 @@ extension Sandbox {
     package nonisolated(nonsending) func givingWay<Value>(_ work: () async throws -> Value) async throws
         -> Value
     {
-        let lock = try await rightOfWay?.beginWork(besides: id)
+        let lock = try await rightOfWay?.beginWork(in: id)
         defer { lock?.release() }
         return try await work()
     }

@@ -64,8 +64,8 @@ extension CheckpointBuilder {
         do {
             // Virtual machines are admitted with whole cores, so they need not take turns.
             if checkpoint.virtualization == nil, !plan.machines.isEmpty {
+                work = try await RightOfWay(runs: runs).beginWork(in: nil)
                 turn = try await Stages.measure(.claim) { try await BootTurn.take(in: runs) }
-                work = try await RightOfWay(runs: runs).beginWork(besides: nil)
             }
         } catch {
             claim.release()

@@ -8,7 +8,7 @@ package struct LabPlan: Sendable {
     package var folder: String
     /// The cache entry that ``folder`` is in, if it is a copy.
     package var folderEntry: CacheEntry?
-    /// The runbook's path in ``folder``; a case gets its steps from the host, so an edit needs no new sandbox.
+    /// The runbook's path in ``folder``, whose edits need no new sandbox; nil if a boot follows one of its sections.
     package var runbook: String?
     /// The machines.
     package var machines: [MachineSpec]

@@ -39,8 +39,8 @@ struct RightOfWayTests {
         let host = host(idleCores: 1)
         let recovery = try await host.beginRecovery(of: "s-0001")
         #expect(
-            try await waits({ try await host.beginWork(besides: "s-0002") }, until: { recovery?.remove() }))
-        let work = try await host.beginWork(besides: nil)
+            try await waits({ try await host.beginWork(in: "s-0002") }, until: { recovery?.remove() }))
+        let work = try await host.beginWork(in: nil)
         #expect(try await waits({ try await host.beginRecovery(of: "s-0001") }, until: { work?.release() }))
     }
 
@@ -48,11 +48,11 @@ struct RightOfWayTests {
     func `work goes on in the lab itself, on idle cores, beside a long wait, and after a crash`() async throws
     {
         let recovery = try await host(idleCores: 0).beginRecovery(of: "s-0001")
-        #expect(try await host(idleCores: 0).beginWork(besides: "s-0001") != nil)
-        #expect(try await host(idleCores: 2).beginWork(besides: nil) != nil)
-        #expect(try await host(idleCores: 1, shortRecovery: .zero).beginWork(besides: nil) != nil)
+        #expect(try await host(idleCores: 0).beginWork(in: "s-0001") != nil)
+        #expect(try await host(idleCores: 2).beginWork(in: nil) != nil)
+        #expect(try await host(idleCores: 1, shortRecovery: .zero).beginWork(in: nil) != nil)
         recovery?.release()
-        #expect(try await host(idleCores: 0).beginWork(besides: nil) != nil)
+        #expect(try await host(idleCores: 0).beginWork(in: nil) != nil)
     }
 
     @Test func `the load is the share of the ticks that were not idle`() {
