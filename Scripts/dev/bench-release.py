@@ -2,8 +2,8 @@
 """bench-release.py RELEASE ROUNDS FILTER: times what an operator waits for, with a release and with this checkout.
 
 The two take turns. FILTER is a regular expression that chooses among the names of MEASUREMENTS. Each row is printed
-as soon as it is measured. The release is built in .build/release-COMMIT. The files .build/bench-*.log show where the time
-went.
+as soon as it is measured. The release is built in .build/release-COMMIT. The files .build/bench-*.log show where the
+time went.
 """
 
 import json
