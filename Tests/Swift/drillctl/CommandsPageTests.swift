@@ -17,6 +17,8 @@ struct CommandsPageTests {
 
         init(of command: any ParsableCommand.Type, named name: String) {
             self.name = name
+            #expect(
+                command.configuration.discussion.contains("Example"), "the help of \(name) has no example")
             abstract = command.configuration.abstract
             let parts = Drillctl.helpMessage(for: command, columns: 110).split(separator: "\n\nOPTIONS:\n")
             exits = command.configuration.discussion.firstMatch(of: /Exits .*/)?.0
