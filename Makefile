@@ -7,8 +7,8 @@ include Sources/Mac/mac.mk
 else
 
 .DEFAULT_GOAL := help
-.PHONY: help setup build up down test first-drill drill soak gameday wall-trace report-check lint fmt bench doctor clean
-.PHONY: install dist programs tutorial debian13 stock-debian slices recordings
+.PHONY: help setup build up down test first-drill drill soak gameday report-check lint fmt bench doctor clean
+.PHONY: install dist programs tutorial debian13 stock-debian test-all recordings
 
 # From 6.4 on, Swift defaults to another build system, which puts programs and tests elsewhere. Scripts name this one too.
 native := --build-system native
@@ -28,13 +28,13 @@ export DRILL_PROVIDER := $(PROVIDER)
 endif
 
 # Set-up installs what the chosen profile needs, unless a target asks for something else.
-test wall-trace report-check: for := --quick-tests
+test report-check: for := --quick-tests
 # The tests are written for profile cluster, whatever `drillctl use` has chosen.
-test wall-trace report-check: export DRILL_PROFILE := $(or $(DRILL_PROFILE),cluster)
+test test-all report-check: export DRILL_PROFILE := $(or $(DRILL_PROFILE),cluster)
 # Some cases of a game day need VMs.
 gameday: for := --provider=qemu
-slices recordings: for := --tests
-slices: for += --dist
+recordings: for := --tests
+test-all: for := --tests --dist --browser
 
 # The tests that need no lab are a third of the build. These targets leave them out, until another one has built them.
 ifeq ($(filter-out drill up bench soak gameday,$(MAKECMDGOALS))$(wildcard .build/debug/Modules/GateTests.swiftmodule),)
@@ -79,13 +79,16 @@ test: build ## set up, build, and run the quick tests, which need no machine and
 	@Scripts/pytest
 	@PATH=$$(Scripts/dev/quick-path.py) Scripts/test.sh
 
-slices: build ## run all other tests, with container machines and real servers; resumes if it was stopped, unless NEW=1
-	@$(if $(filter 1,$(NEW)),rm -f .build/slices.jsonl)
-	@Scripts/pytest --resume=.build/slices.jsonl
-	@rm .build/slices.jsonl
+# Each part runs, also after one that has failed.
+test-all: build ## run all tests that need no VM; `Scripts/pytest --last-failed` then repeats what has failed
+	@status=0; \
+	  { SLOW=1 Scripts/test.sh && Scripts/dev/wall-proof.py .build/events.jsonl; } || status=1; \
+	  Scripts/pytest --numprocesses=auto -m 'not alone' --verbose --durations=20 || status=1; \
+	  Scripts/pytest -m alone || status=1; \
+	  exit $$status
 
-recordings: build ## run the cases that Tests/Swift/Judges replays, and save them again; FILTER chooses by name
-	@Scripts/pytest Tests/Labs/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')
+recordings: build ## run the rows of Tests/Cases, and save their records again; FILTER chooses by name
+	@Scripts/pytest Tests/Labs/record.py --record $(if $(FILTER),-k '$(FILTER)')
 
 # A kept lab and a trace need drillctl.
 first-drill: ## set up, build, and run one case of the drill VaultSeal
@@ -97,22 +100,20 @@ drill: build ## set up, build, run the drills, and print their verdicts
 	@Scripts/drill.sh
 
 soak: build ## run the drills RUNS times (20), and require every case to pass; or KILLS=20 to kill them at random moments
+ifeq ($(LEASES),1)
+	@Scripts/setup.sh --tests && Scripts/pytest Tests/Labs/soak_leases.py
+else
 	@FILTER='$(FILTER)' Scripts/dev/soak.sh $(if $(KILLS),kills $(KILLS),runs $(or $(RUNS),20))
+endif
 
 gameday: build ## run every drill of every profile (or of PROFILE), print a summary, and write one report; resumes if it was stopped
 	@$(drillctl) gameday $(if $(filter 1,$(NEW)),--new) $(if $(filter 1,$(BAD_NIGHT)),--bad-night) \
 	  $(if $(filter command line,$(origin PROFILE)),--profile $(PROFILE)) \
 	  $(if $(filter command line,$(origin PROVIDER)),$(addprefix --provider ,$(PROVIDER)))
 
-# The test of a forwarded port is left out, since it listens on the host's loopback on purpose.
-wall-trace: build ## record the sockets of the modules that drive the lab, and check that none outside a sandbox uses IP
-	@trace=$$(mktemp) && trap 'rm -f "$$trace"' EXIT && Scripts/wall-trace.sh "$$trace" \
-	    swift test $(native) --skip-build --disable-xctest --no-parallel --filter '^(Boundary|Operator)Tests\.' \
-	    --skip '\.(PlayGuard|GuardLint|SocketTrace|HumanAtTerminal)Tests' --skip aForwardedPortLives
-
 report-check: build ## install Chromium if it is missing, and look at a report in it
 	@Scripts/setup.sh --browser
-	@REPORT_CHECK=1 swift test $(native) --skip-build --disable-xctest --filter '^ReportTests\.BrowserTests'
+	@SLOW=1 swift test $(native) --skip-build --disable-xctest --filter '^ReportTests\.BrowserTests'
 
 lint: ## run the linters
 	@Scripts/dev/lint.sh

@@ -85,7 +85,7 @@ func library(_ name: String, pkgConfig: String, apt: [String]) -> Target {
 /// The tests of one module.
 func tests(_ module: String, _ imports: [Target.Dependency] = [], exclude: [String] = []) -> Target {
     .testTarget(
-        name: module + "Tests", dependencies: [.target(name: module)] + imports,
+        name: module + "Tests", dependencies: [.target(name: module), "TestSupport"] + imports,
         path: "Tests/Swift/" + module,
         exclude: exclude, swiftSettings: strict)
 }
@@ -280,6 +280,7 @@ let package = Package(
 
         .testTarget(
             name: "Drills", dependencies: ["DrillKit", "DrillTesting"], path: "Drills", swiftSettings: strict),
+        .target(name: "TestSupport", path: "Tests/Support/TestSupport", swiftSettings: strict),
         // Lets the tests of the readers ask the product what a reading has lost.
         .executableTarget(
             name: "compare-surveys", dependencies: ["Surveys"], path: "Tests/Support/compare-surveys",
@@ -304,7 +305,7 @@ let package = Package(
             [
                 "Basics", "DrillManifest", "Evidence", "Ledger", "Questions", "Runbooks", "Surveys",
                 subprocess, yams,
-            ], exclude: ["Golden", "Recordings"]),
+            ], exclude: ["Golden"]),
         tests("DNSRules", ["Basics", "Evidence"]),
         tests(
             "Gate", ["Basics", "DrillManifest", "Evidence", "Runbooks", "StrictYAML"],
@@ -316,7 +317,7 @@ let package = Package(
         tests("QEMUProvider", ["Boundary", "Machines"]),
         tests("Operator", ["Boundary", "Runbooks", "StrictYAML"]),
         .testTarget(
-            name: "LedgerClientTests", dependencies: ["Boundary", "Ledger"],
+            name: "LedgerClientTests", dependencies: ["Boundary", "Ledger", "TestSupport"],
             path: "Tests/Swift/ledger-client", exclude: ["stores.py", "gits.py", "database.py"],
             swiftSettings: strict),
         tests(

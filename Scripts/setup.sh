@@ -6,7 +6,7 @@
 #   --browser         adds Chromium (300 MB), in which `make report-check` opens a report
 #   --dist            adds what builds a Debian package
 #   --downloads       adds squid and HAProxy, for a manifest with `downloads`, and keeps their services off
-#   --tests           adds those two, QEMU, and all other servers and programs that `make slices` and `make lint` use
+#   --tests           adds those two, QEMU, and all other servers and programs that `make test-all` and `make lint` use
 #   --quick-tests     is for `make test`: it adds Python's venv, and sets up no lab
 #   --no-lab          is for a host that only builds the program
 #   --provider=NAME   replaces the profile's own provider

@@ -1,7 +1,7 @@
 #!/bin/bash
 # test.sh [OPTION...]: runs the built Swift tests; prints progress, failures in full, and the closing line.
 # Everything else goes to .build/test.log. Options, such as --filter Gate, are passed on to `swift test`.
-# Without options, it leaves out the slow tests.
+# With SLOW=1, it also runs the slow tests.
 set -uo pipefail
 
 cd "$(dirname "$0")/.." || exit 2
@@ -12,12 +12,6 @@ mkdir -p .build && mkfifo "$scratch/events" || exit 2
 
 # Hundreds of tests that start at once on two cores slow each other down until their programs miss their deadlines.
 export SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=${SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH:-$((4 * $(getconf _NPROCESSORS_ONLN)))}
-
-slow=''
-if [ $# = 0 ]; then
-    slow=$(awk '/^[a-z]/ { print $2 }' Tests/Labs/slow-suites/slow.txt | paste -sd '|') || exit 2
-    set -- --skip "^(?:$slow)"
-fi
 
 echo "test: the full output goes to $log"
 # `swift test` holds its output back when that is no terminal, so progress comes from its stream of events.
@@ -31,9 +25,5 @@ status=$?
 exec 3>&-
 wait "$progress" || status=1
 
-# With options only some of the tests may have run.
-if [ "$status" = 0 ] && [ -n "$slow" ]; then
-    Scripts/dev/wall-proof.py "$events" "$slow" || status=1
-fi
 Scripts/dev/test-output.py summary "$log" || status=1
 exit "$status"

@@ -125,12 +125,11 @@ class Operator:
         self.began = processor_seconds()
         self.end_of_pause = 0.0
 
-    def open(self, project: str, change: str) -> None:
-        """Makes a project of Tests/Labs/verdicts, with one of its changes."""
+    def open(self, change: str) -> None:
+        """Makes the project `charts` of the tests, with one of its changes."""
         # This replaces the repositories, which the work in the background may still read.
         self.pause()
-        helper = [sys.executable, "-B", str(TOP / f"Tests/Labs/verdicts/{project}_project.py"), change]
-        printed = run(helper, TOP, PYTHONPATH=str(TOP / "Tests/Labs/gitops"), DRILLCTL=self.program)
+        printed = run([sys.executable, "-B", "-m", "Tests.Labs.charts", change], TOP, DRILLCTL=self.program)
         self.folder = Path(printed.splitlines()[-1])
 
     def append(self, path: str, text: str) -> None:
@@ -175,10 +174,10 @@ class Operator:
 
 def same_base(commit: str) -> list[float]:
     operator, times = Operator(commit), []
-    operator.open("charts", "ok-label")
+    operator.open("ok-label")
     operator.warm_up()
     for change in CHARTS:
-        operator.open("charts", change)
+        operator.open(change)
         times.append(operator.apply())
     early, whole = zip(*times, strict=True)
     return [*whole, early[0], operator.leave()]
@@ -186,7 +185,7 @@ def same_base(commit: str) -> list[float]:
 
 def five_commits(commit: str) -> list[float]:
     operator, seconds = Operator(commit), []
-    operator.open("releases", "ok-page")
+    operator.open("ok-page")
     # Otherwise an earlier round has left the first base in the cache.
     operator.append(*COMMITS["page"])
     operator.warm_up()
@@ -199,11 +198,11 @@ def five_commits(commit: str) -> list[float]:
 
 def overwritten_cell(commit: str) -> list[float]:
     operator = Operator(commit)
-    operator.open("releases", "ok-page")
+    operator.open("ok-page")
     operator.warm_up()
-    operator.open("releases", "ok-column")
+    operator.open("ok-column")
     harmless = operator.apply()[1]
-    operator.open("releases", "overwrites-cell")
+    operator.open("overwrites-cell")
     return [harmless, operator.apply(status=1)[1], operator.leave()]
 
 
@@ -211,7 +210,8 @@ def edited_play(commit: str) -> list[float]:
     """A new release of the app of a small server, which its play restarts."""
     operator = Operator(commit)
     with tempfile.TemporaryDirectory() as folder:
-        operator.folder = Path(shutil.copytree(TOP / "Tests/Labs/verdicts/office", f"{folder}/office"))
+        operator.folder = Path(shutil.copytree(TOP / "Tests/Projects/office", f"{folder}/office"))
+        shutil.copy(TOP / "Tests/Projects/parity.yml", operator.folder / "drills/sandbox")
         run([*GIT, "init", "--quiet"], operator.folder)
         commit_all(operator.folder)
         operator.append("templates/app.py", "# {}\n")

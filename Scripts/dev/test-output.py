@@ -18,7 +18,7 @@ FAILURE, OTHER_SYMBOLS = "✘", "◇✔➜━"
 CLOSING_LINE = re.compile(r"^\S+ +Test run with \d+ tests? ")
 # How much of the log is shown when the run did not come to its end.
 LAST_LINES = 60
-MOST_UNFINISHED = 20
+MOST_NAMED = 20
 SECONDS_TO_BEGIN = 20
 
 
@@ -32,7 +32,7 @@ def progress(copy: Path) -> int:
     running: set[str] = set()
     done: set[str] = set()
     failed: set[str] = set()
-    skipped: set[str] = set()
+    skipped: dict[str, set[str]] = {}
     by_accident: set[str] = set()
     tenths = 0
     if not select.select([sys.stdin], [], [], SECONDS_TO_BEGIN)[0]:
@@ -58,20 +58,22 @@ def progress(copy: Path) -> int:
                 running.discard(test)
                 done.add(test)
             elif payload["kind"] == "testSkipped":
-                skipped.add(test)
-                if os.environ.get("CI") and "on purpose: " not in str(payload.get("messages")):
+                said = " ".join(message["text"] for message in payload["messages"])
+                skipped.setdefault(said.partition(" skipped")[2], set()).add(test.partition("/")[0])
+                if os.environ.get("CI") and "on purpose: " not in said:
                     by_accident.add(test)
                 done.add(test)
             if len(done) * 10 // len(tests) > tenths:
                 tenths = len(done) * 10 // len(tests)
                 seconds = time.monotonic() - began
                 print(f"test: {len(done)} of {len(tests)} done, {len(failed)} failed, {seconds:.0f} s", flush=True)
-    if skipped:
-        print(f"test: {len(skipped)} skipped; the log says why")
-    for test in sorted(running)[:MOST_UNFINISHED]:
+    for reason, suites in skipped.items():
+        names = ", ".join(sorted(suites)) if len(suites) <= MOST_NAMED else f"{len(suites)} suites"
+        print(f"test: skipped in {names}{reason}")
+    for test in sorted(running)[:MOST_NAMED]:
         print(f"test: never ended: {test}")
-    if len(running) > MOST_UNFINISHED:
-        print(f"test: never ended: {len(running) - MOST_UNFINISHED} more")
+    if len(running) > MOST_NAMED:
+        print(f"test: never ended: {len(running) - MOST_NAMED} more")
     for test in sorted(by_accident):
         print(f"test: CI allows no such skip; add what is missing to Scripts/setup.sh: {test}")
     return 1 if by_accident else 0

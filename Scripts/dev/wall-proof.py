@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""wall-proof.py EVENTS [REGEX...]: whether every test that Tests/Swift/Boundary/Hostile/COUPLINGS.md names ran and passed in the run
-whose event stream EVENTS is (`swift test --event-stream-output-path`); tests that begin with a REGEX are of another run."""
+"""wall-proof.py [EVENTS]: whether every test that Tests/Swift/Boundary/Hostile/COUPLINGS.md names, but those of VMs, ran and passed
+in the run whose event stream EVENTS is (`swift test --event-stream-output-path`). Without EVENTS, it prints a filter for their suites."""
 import json
 import pathlib
 import re
@@ -9,7 +9,10 @@ import sys
 page = pathlib.Path(__file__).parents[2] / "Tests/Swift/Boundary/Hostile/COUPLINGS.md"
 rows = [line for line in page.read_text().splitlines() if line.startswith("|")]
 named = {name for row in rows for name in re.findall(r"`(\w+\.\w+/\w+\([^`]*\))`", row)}
-others = {name for name in named if any(re.match(pattern, name) for pattern in sys.argv[2:])}
+others = {name for name in named if "VirtualMachineTests" in name}
+if len(sys.argv) == 1:
+    print("|".join(sorted({name.partition("/")[0] for name in named})))
+    sys.exit()
 
 ended, passed, troubled = False, set(), set()
 for line in open(sys.argv[1]):
@@ -33,5 +36,5 @@ if not ended:
     print(f"wall: the run of {sys.argv[1]} was cut off", file=sys.stderr)
 if missing or not ended or not named - others:
     sys.exit(1)
-left = f", {len(others)} are of another run" if others else ""
+left = f", {len(others)} need VMs" if others else ""
 print(f"wall: {len(named - others)} tests of the isolation ran and passed{left}")

@@ -11,7 +11,7 @@ TESTS = Path(__file__).parents[1]
 
 def test_each_example_is_part_of_the_tested_manifest():
     examples = re.findall(r"(?s)```yaml\n(.*?)```", (TESTS.parent / "Examples/FAILOVERS.md").read_text())
-    manifest = (TESTS / "Labs/verdicts/replicas/drills/sandbox/profile.yml").read_text()
+    manifest = (TESTS / "Projects/replicas/drills/sandbox/profile.yml").read_text()
     assert examples and not [one for one in examples if one not in manifest]
 
 

@@ -1,4 +1,4 @@
-"""All that a release has stored opens whole. Tests/Labs/verdicts/test_released.py drills the same projects."""
+"""All that a release has stored opens whole. Tests/Labs/test_released.py drills the oldest project."""
 
 import json
 import re

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 pytestmark = [
-    pytest.mark.slow(minutes=0.2),
+    pytest.mark.slow,
     pytest.mark.skipif(os.geteuid() != 0, reason="on purpose: only root may choose the ids of a namespace"),
 ]
 

@@ -39,14 +39,15 @@ FAULT = {
     "confirm": {"on": "front", "run": "! : </dev/tcp/store/6379"},
 }
 
-pytestmark = pytest.mark.lab(minutes=6)
-
 
 @pytest.fixture(scope="module")
 def prefix(tmp_path_factory):
+    """The Debian package, unpacked."""
     folder = tmp_path_factory.mktemp("installed")
-    subprocess.run([REPOSITORY / "Scripts/install.sh", Path(os.environ["DRILLCTL"]).parent, folder], check=True)
-    return folder
+    made = subprocess.check_output([REPOSITORY / "Scripts/dist.sh", Path(os.environ["DRILLCTL"]).parent], text=True)
+    (package,) = [line for line in made.splitlines() if line.endswith(".deb")]
+    subprocess.run(["dpkg-deb", "--extract", REPOSITORY / package, folder], check=True)
+    return folder / "usr"
 
 
 @pytest.fixture
@@ -103,7 +104,7 @@ def shop_in_two_repositories(mac):
     return shop, pages
 
 
-def test_the_tutorial(mac):
+def test_the_tutorial(mac, port_of_the_shop):
     command = sys.executable, REPOSITORY / "Scripts/dev/test-tutorial.py", mac.home / ".local"
     output = mac.run(*command, TMPDIR=str(mac.home), seconds=LAB_SECONDS).stdout
     print(output)
@@ -154,7 +155,6 @@ def give_small_lab(mac):
     return lab
 
 
-@pytest.mark.lab(minutes=2)
 def test_swift_test_passes_fails_and_ends_at_ctrl_c(mac):
     runbook = give_small_lab(mac) / "RECOVERY.md"
     mac.build_swift_package()

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from simulated_mac import BUILD_SECONDS, REPOSITORY, SWIFT_TEST, isolated_mac, swift_folder, write
 
-pytestmark = pytest.mark.slow(minutes=1.5)
+pytestmark = pytest.mark.slow
 
 SEALS = ["sealed by an operator", "its pod deleted", "its machine restarted"]
 PASSES = dict.fromkeys(SEALS, "")

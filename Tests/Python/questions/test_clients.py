@@ -1,4 +1,4 @@
-"""Asks real servers as a client does. The recordings in questions.yml have the questions that need a whole lab."""
+"""Asks real servers as a client does. Tests/Cases has the questions that need a whole lab."""
 
 import pytest
 
@@ -34,6 +34,17 @@ class Site(http.server.BaseHTTPRequestHandler):
         self.send_header("Location", "https://erp.exmaple.lab/")
         self.end_headers()
 http.server.HTTPServer(("", 80), Site).serve_forever()"""
+
+# It knows one mailbox, relays while /srv/open exists, and has a broken table while /srv/broken does.
+MAIL = r"""import os, socketserver
+class Mail(socketserver.StreamRequestHandler):
+    def handle(self):
+        self.wfile.write(b"220 box.test ESMTP\r\n")
+        for line in self.rfile:
+            is_taken = b"postmaster@box.test" in line or os.path.exists("/srv/open")
+            code = 451 if os.path.exists("/srv/broken") else 250 if is_taken else 550
+            self.wfile.write(b"%d So\r\n" % (code if b"rcpt" in line.lower() else 250))
+socketserver.ThreadingTCPServer(("", 25), Mail).serve_forever()"""
 
 
 def strangers(machine, port):
@@ -200,3 +211,14 @@ def test_vault_says_which_paths_give_a_secret_and_who_may_log_in(machine):
     secrets = set(answers["paths"]["grants"]) - set(answers["paths without a secret"]["grants"])
     assert secrets == {"kv/data/app", "totp/code/bank"}
     assert answers["role auth/kubernetes/role/app"]["accounts"] == ["shop/app", "shop/job"]
+
+
+def test_mail_that_is_put_off_is_refused_and_an_open_relay_is_named(machine):
+    machine.run("cat >/opt/mail.py", MAIL)
+    machine.serve("exec python3 /opt/mail.py", until="exec 3<>/dev/tcp/127.0.0.1/25")
+    name = "mail for postmaster@box.test on port 25"
+    assert machine.outcomes("recipient") == {name: "works"} and strangers(machine, 25) == []
+    machine.run("touch /srv/open")
+    assert strangers(machine, 25) == ["send mail to other domains"]
+    machine.run("touch /srv/broken")
+    assert machine.outcomes("recipient") == {name: "refused"}

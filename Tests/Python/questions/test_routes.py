@@ -15,7 +15,7 @@ from Tests.Python.questions.conftest import QuestionedMachine
 
 conda = importlib.import_module("Tests.Python.stand-ins.conftest").conda
 
-pytestmark = pytest.mark.slow(minutes=2)
+pytestmark = pytest.mark.slow
 
 TRAEFIK = """exec /opt/traefik --global.checkNewVersion=false --api.insecure --entryPoints.traefik.address=:18080 \
     --entryPoints.web.address=:80 --entryPoints.websecure.address=:443 --entryPoints.websecure.http.tls \

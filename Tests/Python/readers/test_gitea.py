@@ -3,7 +3,7 @@
 import cluster_tools
 import pytest
 
-pytestmark = pytest.mark.slow(minutes=1)
+pytestmark = pytest.mark.slow
 
 GITEA = "setpriv --reuid nobody env USER=nobody HOME=/srv/gitea gitea --work-path /srv/gitea"
 API = "curl -fsS -u ann:made-up-password http://127.0.0.1:3000/api/v1"

@@ -1,4 +1,4 @@
-"""Cron, ports, and the names of pods. Units and containers need a lab, and Tests/Labs/verdicts has those."""
+"""Cron, ports, and the names of pods. Units and containers need a lab, and Tests/Labs has those."""
 
 
 def test_cron_jobs_and_ports(machine):

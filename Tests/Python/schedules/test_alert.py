@@ -11,7 +11,7 @@ GUIDE = Path(__file__).parents[3] / "docs/guides/08-gameday.md"
 PASSED = "recovery_gameday_last_success_timestamp_seconds"
 
 # Only the set-up for the slow tests installs Prometheus.
-pytestmark = pytest.mark.slow(minutes=0.1)
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(

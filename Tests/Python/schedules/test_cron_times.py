@@ -64,7 +64,7 @@ def firings(schedule, minutes):
     return []
 
 
-@pytest.mark.slow(minutes=0.4)
+@pytest.mark.slow
 def test_we_agree_with_debians_cron(tmp_path, pytestconfig):
     dice = random.Random(pytestconfig.option.seed)
     schedules = TRAPS + [generated_schedule(dice) for _ in range(100)]

@@ -1,4 +1,4 @@
-"""What the real CoreDNS makes of the ConfigMap `coredns-custom`. Tests/Labs/verdicts has it in a cluster."""
+"""What the real CoreDNS makes of the ConfigMap `coredns-custom`. Tests/Cases/charts.yml has it in a cluster."""
 
 import json
 import random

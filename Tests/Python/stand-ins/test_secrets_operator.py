@@ -1,4 +1,4 @@
-"""The stand-in against OpenBao, which has Vault's API, and a cluster in memory. Tests/Labs/gitops has a real one."""
+"""The stand-in against OpenBao, which has Vault's API, and a cluster in memory. Tests/Labs has a real one."""
 
 import base64
 import copy

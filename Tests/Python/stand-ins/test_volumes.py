@@ -1,4 +1,4 @@
-"""What the provisioner does with real folders. Tests/Labs/gitops has it in a real cluster."""
+"""What the provisioner does with real folders. Tests/Labs/test_loop.py has it in a real cluster."""
 
 from types import SimpleNamespace
 

@@ -1,10 +1,11 @@
 import Boundary
+import TestSupport
 import Testing
 
 /// Runs real plays with the guard inside a sandbox.
 ///
 /// Tests/Python/guard has the ways by which a play could reach prod.
-@Suite("The plays' guard") struct PlayGuardTests {
+@Suite("The plays' guard", .slow) struct PlayGuardTests {
     static let played = "it was played"
 
     /// The guard knows a sandbox by what the sandbox mounts, whatever the command line says.

@@ -1,11 +1,12 @@
 import Boundary
 import Foundation
+import TestSupport
 import Testing
 
 /// The host's programs work inside, with an `/etc` that is made for the sandbox.
 ///
 /// If a program misses something there, it shows here and not in the middle of a drill.
-@Suite("Inside the wall") struct ToolsTests {
+@Suite("Inside the wall", .slow) struct ToolsTests {
     static let tools = [
         ["ansible", "--version"], ["ssh", "-V"], ["openssl", "version"], ["qemu-img", "--version"],
         ["sh", "-c", "qemu-system-$(uname -m) --version"],

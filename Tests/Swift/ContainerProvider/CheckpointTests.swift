@@ -2,11 +2,12 @@ import Boundary
 import Foundation
 import Machines
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import ContainerProvider
 
-@Suite struct CheckpointTests {
+@Suite(.slow) struct CheckpointTests {
     @Test func aRestoreAwakensAndChecksOnceAndSetsNoClock() async throws {
         let (builder, lab) = try TinyLab.builder()
         let checkpoint = try await builder.checkpoint()

@@ -1,11 +1,12 @@
 import Boundary
 import Foundation
 import Machines
+import TestSupport
 import Testing
 
 @testable import ContainerProvider
 
-@Suite struct CleanupTests {
+@Suite(.slow) struct CleanupTests {
     /// The cgroup of a sandbox, as the first process of one of its machines shows it.
     private static func cgroup(of machine: any Machine) async throws -> String {
         let systemd = try #require(await (machine as? ContainerMachine)?.systemd)

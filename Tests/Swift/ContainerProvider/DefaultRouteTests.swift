@@ -1,9 +1,10 @@
 import Boundary
 import Machines
+import TestSupport
 import Testing
 
 /// The default route of a stock server.
-@Suite struct DefaultRouteTests {
+@Suite(.slow) struct DefaultRouteTests {
     /// An address for documentation (RFC 5737), which the test gives to the other machine.
     private static let beyond = "198.51.100.7"
 

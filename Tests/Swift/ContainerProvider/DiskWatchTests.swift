@@ -1,13 +1,14 @@
 import Boundary
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Machines
 
 /// The host's disk is never filled here: the watch is only told that it is.
 ///
-/// `Tests/Labs/verdicts` tests `image.disk`.
-@Suite struct DiskWatchTests {
+/// `Tests/Labs/test_faults.py` tests `image.disk`.
+@Suite(.slow) struct DiskWatchTests {
     private final class HostDisk: Sendable {
         let freeMB = Atomic(50_000)
         let readings = Atomic(0)

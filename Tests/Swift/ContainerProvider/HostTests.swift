@@ -1,11 +1,12 @@
 import Foundation
 import Machines
+import TestSupport
 import Testing
 
 @testable import Boundary
 @testable import ContainerProvider
 
-@Suite struct HostTests {
+@Suite(.slow) struct HostTests {
     @Test func thisHostHasWhatContainersNeed() async {
         let findings = await ContainerMachines().hostChecks()
         #expect(findings.count == 6)

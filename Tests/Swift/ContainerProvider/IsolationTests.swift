@@ -1,11 +1,12 @@
 import Boundary
 import Foundation
 import Machines
+import TestSupport
 import Testing
 
 @testable import ContainerProvider
 
-@Suite struct IsolationTests {
+@Suite(.slow) struct IsolationTests {
     @Test func theProofHoldsForEveryMachine() async throws {
         try await TinyLab.with { sandbox, _, _ in
             let own = try await BoundaryProof.prove(sandbox.namespace).checks

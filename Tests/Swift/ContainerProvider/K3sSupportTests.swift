@@ -1,9 +1,10 @@
 import ContainerProvider
 import Machines
+import TestSupport
 import Testing
 
 /// What a machine supplies to k3s, seen with files and units that only have its names.
-@Suite struct K3sSupportTests {
+@Suite(.slow) struct K3sSupportTests {
     @Test func itsProgramsAreSharedAndItsFolderCanBeRemoved() async throws {
         let limits = try await TinyLab.builder().builder.checkpoint().limits
         #expect(limits.last?.contains("KubeletInUserNamespace") == true)

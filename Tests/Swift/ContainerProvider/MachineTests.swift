@@ -2,9 +2,10 @@ import Boundary
 import ContainerProvider
 import Foundation
 import Machines
+import TestSupport
 import Testing
 
-@Suite struct MachineTests {
+@Suite(.slow) struct MachineTests {
     @Test func aRestoredMachineHasItsImageAndWhatThePlaysLeft() async throws {
         try await TinyLab.with { _, one, two async throws in
             #expect(try await one.shell("hostname; greet; cat /srv/data/note") == "one\nhello\nprovisioned")

@@ -1,11 +1,12 @@
 import Boundary
 import Foundation
 import Machines
+import TestSupport
 import Testing
 
 @testable import QEMUProvider
 
-@Suite struct PackedDiskTests {
+@Suite(.slow) struct PackedDiskTests {
     @Test(arguments: ["image", #"an "odd" name"#])
     func writtenZerosAndHolesArePackedAsTheyWere(_ name: String) async throws {
         let scratch = try Scratch()

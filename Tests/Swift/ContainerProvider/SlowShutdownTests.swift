@@ -1,7 +1,8 @@
 import Machines
+import TestSupport
 import Testing
 
-struct SlowShutdownTests {
+@Suite(.slow) struct SlowShutdownTests {
     @Test func aMachineThatNeverShutsDownLosesItsPowerAndKeepsItsFiles() async throws {
         try await TinyLab.with { _, one, _ in
             try await one.shell(

@@ -2,6 +2,7 @@ import Boundary
 import Foundation
 import Machines
 import QEMUProvider
+import TestSupport
 import Testing
 
 /// The same profile on virtual machines, which takes minutes under emulation.

@@ -133,6 +133,24 @@ struct CasePhasesTests {
         #expect(unasked.notes?.count { $0.hasPrefix("It was not checked whether the fault is gone") } == 1)
     }
 
+    @Test func `a recovery lasts until the fault is gone`() async throws {
+        let (verdict, _) = try await FakeLab.drill("true", settling: .seconds(60)) {
+            $0.fault = FileFault(lab: $1, kind: "unseen", lateEnd: "sleep 3; rm unseen")
+        }
+        #expect(try #require(verdict.recoverySeconds) >= 3)
+    }
+
+    @Test func `a store that must keep working needs a write after the fault is confirmed`() async throws {
+        let (verdict, _) = try await FakeLab.drill("rm broken", assumesIdleHost: true, writing: .seconds(20))
+        {
+            let stopsLate = "sleep 1; mv rows old; mkdir rows; sleep 1"
+            $0.fault = FileFault(lab: $1, bystanders: ["rows"], delay: stopsLate)
+        }
+        #expect(
+            verdict.result == .failed && verdict.reason.contains("should survive this fault accept no writes")
+        )
+    }
+
     @Test func `a lab without a store passes, and says that no loss was measured`() async throws {
         let (verdict, _) = try await FakeLab.drill("rm broken", hasStore: false) { scenario, _ in
             scenario.backup = nil

@@ -24,12 +24,15 @@ struct FakeLab: RunningLab {
 
     let sandbox: Sandbox
     let hasStore: Bool
+    /// How long a case waits for a write.
+    let writing: Duration
 
     /// Runs a case whose section is one block, and checks that its evidence verifies and its recording gives its verdict.
     ///
     /// - Parameter assumesIdleHost: Whether the judge gets the recording without the delays that other tests have caused.
     static func drill(
         _ block: String, hasStore: Bool = true, keepsLab: Bool = false, assumesIdleHost: Bool = false,
+        settling: Duration = .milliseconds(100), writing: Duration = .seconds(60),
         quiet: ImaginedLab = ImaginedLab { _ in Churn() },
         adjust: (inout Scenario, FakeLab) -> Void = { _, _ in },
         body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
@@ -39,7 +42,7 @@ struct FakeLab: RunningLab {
         try HostFiles.makePrivateFolder("\(folder.path)/empty")
         defer { try? FileManager.default.removeItem(at: folder) }
         return try await open(in: folder.path).closing { sandbox in
-            let lab = FakeLab(sandbox: sandbox, hasStore: hasStore)
+            let lab = FakeLab(sandbox: sandbox, hasStore: hasStore, writing: writing)
             try await lab.shell("touch cron.service rows done boot.sh")
             var scenario = try lab.scenario(of: DrillCase(drill: "Broken", name: "one"))
             adjust(&scenario, lab)
@@ -49,7 +52,7 @@ struct FakeLab: RunningLab {
             draft.quietRuns = { _ in
                 QuietRuns(lab: quiet, cache: Cache(root: folder.path), shared: .init(), mayReboot: true)
             }
-            var plan = try plan(block)
+            var plan = try plan(block, settling: settling)
             plan.recordings = folder.path
             let (verdict, evidence) = try await CaseRun.run(plan, on: lab, draft: draft) { [scenario] in
                 try await body($0, scenario)
@@ -64,7 +67,8 @@ struct FakeLab: RunningLab {
             }
             if let recovery = verdict.recoverySeconds, let waited = verdict.waitedSeconds {
                 let events = try Journal.read(evidence.folder.appending(path: CaseFiles.journal)).events
-                let passed = (events.moment(.whole) ?? 0) - (events.moment(.inject) ?? 0)
+                let passed =
+                    (events.last { $0.entry.kind == .whole }?.at ?? 0) - (events.moment(.inject) ?? 0)
                 guard abs(recovery + waited - passed) < 0.01 else {
                     throw NotYet("the wait is in the recovery time")
                 }
@@ -79,7 +83,7 @@ struct FakeLab: RunningLab {
         }
     }
 
-    private static func plan(_ block: String) throws -> DrillPlan {
+    private static func plan(_ block: String, settling: Duration) throws -> DrillPlan {
         let map = """
             | profile | section | drill | cases | change classes | recovery budget | loss budget | section sha256 \
             | last verdict | date | recovery |
@@ -93,7 +97,7 @@ struct FakeLab: RunningLab {
             drill: "Broken", caseName: "one", section: try runbook.section(titled: "Fix"),
             row: try RecoveryMap(text: map, name: "M").rows[0], human: .empty,
             stepDeadline: .seconds(60))
-        plan.settling = .milliseconds(100)
+        plan.settling = settling
         return plan
     }
 
@@ -129,7 +133,7 @@ struct FakeLab: RunningLab {
             client: .commands(
                 write: #"printf '%s\t%s\n' "$1" "$(cat)" >>rows"#, readAll: "cat rows", folder: "/sandbox"),
             interval: 100, timeout: 30_000, readTimeout: 30_000)
-        return Stores(clients: hasStore ? [rows] : [], authority: "/dev/null", timeout: .seconds(60))
+        return Stores(clients: hasStore ? [rows] : [], authority: "/dev/null", timeout: writing)
     }
 
     func scenario(of one: DrillCase) throws -> Scenario {
@@ -197,12 +201,22 @@ struct FileFault: FaultInjector {
     let lab: FakeLab
     var kind = "broken"
     var canTell = true
+    var bystanders: Set<String> = []
+    /// A script that runs before the fault is confirmed.
+    var delay = ":"
+    /// A script that runs when it is first asked whether the fault is gone, which it then is not.
+    var lateEnd: String?
     let target = "box"
     let vantage = "the folder"
 
     func inject() async throws { try await lab.shell("touch \(kind)") }
-    func confirm() async throws -> String { try await lab.shell("ls \(kind)") }
-    func isGone() -> Bool? { canTell ? !lab.has(kind) : nil }
+    func confirm() async throws -> String { try await lab.shell("\(delay); ls \(kind)") }
+
+    func isGone() async throws -> Bool? {
+        guard let lateEnd, lab.has(kind) else { return canTell ? !lab.has(kind) : nil }
+        try await lab.shell(lateEnd)
+        return false
+    }
 }
 
 private struct NoMachines: Runtime, Provider {

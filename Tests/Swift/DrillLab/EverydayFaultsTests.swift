@@ -6,7 +6,7 @@ import Testing
 @testable import FaultsAndProbes
 @testable import Provisioning
 
-/// How the components for disks, the network and memory are read; `Tests/Labs/verdicts` runs them.
+/// How the components for disks, the network and memory are read; `Tests/Labs/test_faults.py` runs them.
 struct EverydayFaultsTests {
     private func load(_ inject: String) throws -> ManifestCase {
         let fixture = try ProfileFixture()

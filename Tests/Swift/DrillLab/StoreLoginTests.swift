@@ -1,5 +1,6 @@
 import Boundary
 import Foundation
+import TestSupport
 import Testing
 
 @testable import DrillLab
@@ -7,7 +8,7 @@ import Testing
 @testable import Provisioning
 
 /// One-line stores against real servers that are set up as Bitnami's charts do, in a network of their own.
-struct StoreLoginTests {
+@Suite(.slow) struct StoreLoginTests {
     /// Starts a server, writes a record, deletes all data, and returns what was read before and after that.
     private func records(of store: MachineStore, after start: String) async throws -> String {
         let fixture = try ProfileFixture()

@@ -10,7 +10,7 @@ import Testing
 
 @testable import GameDay
 
-/// What a game day asks of the runner, which a closure stands in for; `Tests/Labs/verdicts` holds a real one.
+/// What a game day asks of the runner, which a closure stands in for; `Tests/Labs/test_box.py` has a real one.
 final class GameDaySessionTests: Sendable {
     private let root = FileManager.default.temporaryDirectory.appending(path: "gameday-\(UUID().uuidString)")
     private let checkout = Checkout(

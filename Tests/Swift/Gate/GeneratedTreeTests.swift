@@ -2,6 +2,7 @@ import DrillManifest
 import Evidence
 import Foundation
 import StrictYAML
+import TestSupport
 import Testing
 
 @testable import Gate

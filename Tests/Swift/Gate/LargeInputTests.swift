@@ -2,6 +2,7 @@ import Basics
 import Evidence
 import Foundation
 import Runbooks
+import TestSupport
 import Testing
 
 @testable import Gate

@@ -11,7 +11,7 @@ import Yams
 
 /// Judges again what real cases have recorded in a lab.
 ///
-/// The YAML files in Recordings list them.
+/// Tests/Cases has their table.
 struct ReplayTests {
     private struct Expected: Decodable {
         let result: Verdict.Result
@@ -20,10 +20,12 @@ struct ReplayTests {
         let lists: [String]?
     }
 
-    private static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(
-        path: "Recordings")
+    private static let here = URL(filePath: #filePath).deletingLastPathComponent()
+    private static let folder = here.appending(path: "../../Cases").standardized
 
-    private static func cases() throws -> [String: Expected] {
+    private static func cases() throws -> [String: Expected] { try table.get() }
+
+    private static let table = Result<[String: Expected], any Error> {
         let files = try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
         let lists = try files.filter { $0.pathExtension == "yml" }.map { file in
             try YAMLDecoder().decode([String: Expected].self, from: Data(contentsOf: file))
@@ -32,7 +34,7 @@ struct ReplayTests {
     }
 
     private static func json(of name: String) async throws -> Data {
-        let file = Self.folder.appending(path: "\(name).json.zst").path
+        let file = Self.folder.appending(path: "recordings/\(name).json.zst").path
         let unpacked = try await run(
             .name("zstd"), arguments: ["-dc", file], output: .bytes(limit: 64 << 20))
         try #require(
@@ -89,8 +91,12 @@ struct ReplayTests {
         let firstLines = Diagnosis(found).map { [$0.headline] + $0.details.prefix(1) }?.joined(
             separator: "\n")
         for words in expected.begins ?? [] { #expect(firstLines?.contains(words) == true) }
-        let effects = (found.change?.effects ?? []).map { "\($0.what) \($0.detail)" }.joined(separator: "\n")
-        for words in expected.lists ?? [] { #expect(effects.contains(words)) }
+        let effects = (found.change?.effects ?? []).map { "\($0.what) \($0.detail)" }
+        let lists = [
+            [found.reason], found.checks?.map(\.seen), effects, found.survey?.differences, found.notes,
+        ]
+        let listed = lists.flatMap { $0 ?? [] }.joined(separator: "\n").withoutQuoteMarks
+        for words in expected.lists ?? [] { #expect(listed.contains(words)) }
         // Only the user's own entries may get a warning.
         #expect((found.warnings ?? []).allSatisfy { $0.contains("`mayDiffer`") })
     }
@@ -128,7 +134,7 @@ struct ReplayTests {
     ])
     func `a run prints what its golden file has`(name: String) async throws {
         let printed = try await VerdictList(run: "RUN", with: replay(name)).table()
-        let file = Self.folder.deletingLastPathComponent().appending(path: "Golden/\(name).txt")
+        let file = Self.here.appending(path: "Golden/\(name).txt")
         if ProcessInfo.processInfo.environment["GOLDEN"] == "write" { try Data(printed.utf8).write(to: file) }
         #expect(try printed == String(contentsOf: file, encoding: .utf8))
     }
@@ -220,8 +226,7 @@ struct ReplayTests {
     }
 
     @Test func `each recording is listed`() throws {
-        let files = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)
-        let recordings = files.filter { !$0.hasSuffix(".yml") }
+        let recordings = try FileManager.default.contentsOfDirectory(atPath: "\(Self.folder.path)/recordings")
         #expect(try Set(recordings) == Set(Self.cases().keys.map { "\($0).json.zst" }))
     }
 

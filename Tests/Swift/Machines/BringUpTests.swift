@@ -1,4 +1,5 @@
 import Boundary
+import TestSupport
 import Testing
 
 @testable import Machines

@@ -6,7 +6,7 @@ import Testing
 
 /// What Buildah gets for a Dockerfile, and what its failure says.
 ///
-/// Tests/Labs/gitops/test_builds.py runs the real program.
+/// Tests/Labs/test_builds.py runs the real program.
 struct BuildPlanTests {
     private func plan(_ text: String, target: String? = nil, arguments: [String: String] = [:]) -> BuildPlan {
         BuildPlan(of: text, target: target, arguments: arguments)

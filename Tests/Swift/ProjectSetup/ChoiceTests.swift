@@ -3,13 +3,14 @@ import DrillManifest
 import Foundation
 import Runbooks
 import StrictYAML
+import TestSupport
 import Testing
 
 @testable import ProjectSetup
 @testable import Provisioning
 
 /// Which inventory and playbooks `drillctl init` takes, and what it says about the others.
-struct ChoiceTests {
+@Suite(.slow) struct ChoiceTests {
     private let hosts = UsersRepository.hosts
     private let play = UsersRepository.play
 

@@ -2,6 +2,7 @@ import DrillManifest
 import Foundation
 import Machines
 import StrictYAML
+import TestSupport
 import Testing
 
 @testable import DrillLab
@@ -10,7 +11,7 @@ import Testing
 @testable import Provisioning
 
 /// What `drillctl init` makes of an inventory's variables and of the plays' tasks.
-struct DraftTests {
+@Suite(.slow) struct DraftTests {
     /// What a template gives in a play for each host, with a sandbox's files and inventory and no further option.
     private func values(of template: String, in repository: UsersRepository) async throws -> [String] {
         let (manifest, tree) = (try repository.profile().manifest, try WorkingTree(of: repository.path))

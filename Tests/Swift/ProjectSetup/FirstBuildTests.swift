@@ -2,10 +2,11 @@ import DrillLab
 import DrillManifest
 import Machines
 import ProjectSetup
+import TestSupport
 import Testing
 
 /// What `init` and `validate` settle before the first build.
-struct FirstBuildTests {
+@Suite(.slow) struct FirstBuildTests {
     private static let vault = "$ANSIBLE_VAULT;1.1;AES256\n6162\n"
 
     @Test(arguments: [

@@ -3,6 +3,7 @@ import DrillManifest
 import Foundation
 import Machines
 import ProjectSetup
+import TestSupport
 import Testing
 
 @testable import DrillLab
@@ -10,7 +11,7 @@ import Testing
 @testable import Provisioning
 
 /// What `drillctl validate` says about plays.
-struct PlayCheckTests {
+@Suite(.slow) struct PlayCheckTests {
     private static let forKernels = """
         - hosts: all
           tasks:

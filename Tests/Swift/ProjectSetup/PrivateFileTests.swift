@@ -2,10 +2,11 @@ import DrillLab
 import DrillManifest
 import Foundation
 import ProjectSetup
+import TestSupport
 import Testing
 
 /// No value from a file that no commit shows in clear reaches a file that git would add.
-struct PrivateFileTests {
+@Suite(.slow) struct PrivateFileTests {
     private static let copy = "drills/sandbox/inventory.yml"
     private static let variables = """
         smtp_password: MARKER-1

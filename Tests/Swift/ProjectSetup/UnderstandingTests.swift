@@ -2,12 +2,13 @@ import DrillLab
 import DrillManifest
 import Foundation
 import Runbooks
+import TestSupport
 import Testing
 
 @testable import ProjectSetup
 
 /// `init` and `validate` name each file that they cannot read, and what they chose against.
-struct UnderstandingTests {
+@Suite(.slow) struct UnderstandingTests {
     /// In a runbook, `«command»` stands for a block.
     private func repository(page: String, _ text: String) throws -> UsersRepository {
         try UsersRepository(with: [

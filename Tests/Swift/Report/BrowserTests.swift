@@ -1,5 +1,6 @@
 import Foundation
 import Subprocess
+import TestSupport
 import Testing
 
 @testable import Report
@@ -36,17 +37,7 @@ import Testing
         var firstCase: Double?
     }
 
-    static let isAsked = ProcessInfo.processInfo.environment["REPORT_CHECK"] == "1"
-    static let hasBrowser = ["/usr/bin/chromium", "/usr/bin/google-chrome"].contains {
-        FileManager.default.isExecutableFile(atPath: $0)
-    }
-
-    @Test(
-        "A telephone and a desktop, light and dark",
-        .enabled(
-            if: isAsked || hasBrowser,
-            "on purpose: without Chromium, make report-check installs it and runs this"
-        ))
+    @Test("A telephone and a desktop, light and dark", .slow)
     func inABrowser() async throws {
         let page = fixture.root.appending(path: "report.html").path
         try fixture.html().write(toFile: page, atomically: true, encoding: .utf8)

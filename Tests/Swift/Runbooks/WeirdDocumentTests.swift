@@ -1,10 +1,11 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Runbooks
 
 /// Whatever the Markdown, nothing crashes, and every line of a script has its right line number.
-@Suite struct WeirdDocumentTests {
+@Suite(.slow) struct WeirdDocumentTests {
     private static let starts = [
         "", "", "", "  ", "    ", "\t", "> ", ">", "- ", "1. ", "10) ", "   - ", "> - ", "     ", "* [ ] ",
         "  > ",

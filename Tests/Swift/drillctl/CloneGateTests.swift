@@ -1,9 +1,10 @@
 import Evidence
 import Foundation
+import TestSupport
 import Testing
 
 /// The gate in a lab of two repositories.
-@Suite struct CloneGateTests {
+@Suite(.slow) struct CloneGateTests {
     @Test func `a change of a clone counts only with the files that were drilled`() async throws {
         let lab = try await SplitShop()
         try lab.shop.drill()

@@ -1,7 +1,8 @@
+import TestSupport
 import Testing
 
 /// `verify` and the gate say how to go on with damaged evidence, and their commands work.
-@Suite struct DamagedEvidenceGateTests {
+@Suite(.slow) struct DamagedEvidenceGateTests {
     /// A script that runs the command in the gate's advice which begins with these words.
     private static func following(_ words: String) -> String {
         #"eval "$(drillctl gate | grep -oP ': \K\#(words).*')""#

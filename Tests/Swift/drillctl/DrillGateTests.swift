@@ -1,10 +1,11 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Evidence
 
 /// `drill-gate` as CI runs it, from a repository and signed evidence to its exit status.
-@Suite struct DrillGateTests {
+@Suite(.slow) struct DrillGateTests {
     /// One thing for which the gate must refuse, and the words that every reason of the refusal must contain.
     struct Breakage: Sendable, CustomTestStringConvertible {
         let testDescription: String

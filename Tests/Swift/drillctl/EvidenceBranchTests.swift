@@ -1,9 +1,10 @@
 import Evidence
 import Foundation
+import TestSupport
 import Testing
 
 /// Evidence and approvals on their way from the operator, over a server, to the workflow that `init` writes.
-@Suite struct EvidenceBranchTests {
+@Suite(.slow) struct EvidenceBranchTests {
     /// A shop whose changed pages are drilled, published and pushed.
     private static func promoted() async throws -> SplitShop {
         let lab = try await SplitShop()

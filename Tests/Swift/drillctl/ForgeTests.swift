@@ -1,9 +1,10 @@
 import Foundation
 import StrictYAML
+import TestSupport
 import Testing
 
 /// The gate's workflow on a forge that is private, and beside the workflows that a repository has.
-@Suite struct ForgeTests {
+@Suite(.slow) struct ForgeTests {
     private static let initialize =
         "drillctl init --package https://example.org/a.deb --sha256 $(printf %064d 0)"
 

@@ -1,8 +1,9 @@
 import Evidence
+import TestSupport
 import Testing
 
 /// The gate under a policy which asks for the bad night.
-@Suite struct GateBadNightTests {
+@Suite(.slow) struct GateBadNightTests {
     /// A shop with a changed play, and two cases that follow the same step and have passed.
     private static func shop(exempting exemption: String = "") throws -> ShopSite {
         let shop = try ShopSite {

@@ -1,9 +1,10 @@
 import Evidence
 import Foundation
+import TestSupport
 import Testing
 
 /// The gate under a policy which asks that each case has failed with an empty section.
-@Suite struct GateControlTests {
+@Suite(.slow) struct GateControlTests {
     private static let command =
         "commit everything, then: drillctl mutate RedisIsDown --only empty --new --profile sandbox"
 

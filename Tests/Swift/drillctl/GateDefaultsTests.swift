@@ -1,8 +1,9 @@
 import Evidence
+import TestSupport
 import Testing
 
 /// What the gate refuses although nobody has asked it to.
-@Suite struct GateDefaultsTests {
+@Suite(.slow) struct GateDefaultsTests {
     private static let applying = """
         on: pull_request
         jobs:

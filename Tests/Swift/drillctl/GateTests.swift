@@ -1,8 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// `drillctl gate` in a git repository that is made for the test, with the rules of this one.
-@Suite struct GateTests {
+@Suite(.slow) struct GateTests {
     private let site: GateSite
 
     init() throws {

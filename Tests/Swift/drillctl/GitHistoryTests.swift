@@ -1,9 +1,10 @@
 import Evidence
 import Foundation
+import TestSupport
 import Testing
 
 /// The laptop and CI give the same answer, whatever happens to the commits and wherever the drills run.
-@Suite struct GitHistoryTests {
+@Suite(.slow) struct GitHistoryTests {
     @Test func `an amend needs no new drill, unless it changes a file`() async throws {
         let one = try await Laptop.first()
         try await one.edit()

@@ -1,9 +1,10 @@
 import Evidence
 import Foundation
+import TestSupport
 import Testing
 
 /// The gate in a user's own repository, whose rules are older than the gate.
-@Suite struct OwnProjectGateTests {
+@Suite(.slow) struct OwnProjectGateTests {
     private static let play = "roles/cache/tasks/main.yml"
 
     /// A shop whose runbook may call what is in `docs/scripts`.

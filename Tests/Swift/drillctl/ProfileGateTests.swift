@@ -1,8 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The gate in a repository with two profiles.
-@Suite struct ProfileGateTests {
+@Suite(.slow) struct ProfileGateTests {
     private struct Answer: Decodable {
         struct Drill: Decodable {
             struct Case: Decodable {

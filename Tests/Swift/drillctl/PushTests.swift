@@ -1,7 +1,8 @@
+import TestSupport
 import Testing
 
 /// What `gate --run` does to `git push`.
-@Suite struct PushTests {
+@Suite(.slow) struct PushTests {
     private static let branches = "git -C ../server.git for-each-ref --format='%(refname:short)' refs/heads"
 
     private static func drilled() async throws -> Laptop {

@@ -1,11 +1,12 @@
 import Evidence
 import Foundation
+import TestSupport
 import Testing
 
 @testable import QEMUProvider
 
 /// Two clones and a worktree do random things with git, between drills that pass or fail.
-@Suite struct RandomHistoryTests {
+@Suite(.slow) struct RandomHistoryTests {
     private static let push = "git push --force-with-lease --set-upstream origin HEAD"
     private static let commands = [
         "git commit --amend -m \"$(git log -1 --format=%s)+\"", "git fetch",

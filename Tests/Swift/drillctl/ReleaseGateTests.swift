@@ -1,9 +1,10 @@
 import Basics
 import Evidence
+import TestSupport
 import Testing
 
 /// What the gate says about a commit to an app, whose verdict of `Apply` is as a lab leaves it.
-@Suite struct ReleaseGateTests {
+@Suite(.slow) struct ReleaseGateTests {
     private static let image = Verdict.ChangeReport.Image(
         name: "git.acme.test/acme/pages", before: "sha256:ca7830ce9e67", after: "sha256:6af0c28f519f",
         isFromArchive: false)

@@ -1,9 +1,10 @@
 import Boundary
 import Foundation
+import TestSupport
 import Testing
 
 /// Plays as people write them, on real container machines; one lab at a time.
-@Suite(.serialized) struct SmallLabTests {
+@Suite(.serialized, .slow) struct SmallLabTests {
     /// Each play asserts what it needs, so a passed verdict says that all of them have worked.
     private static let usualPlays = """
         - name: Each host has its own user

@@ -17,7 +17,6 @@ import Testing
         }
         var files = [
             "log": log, "events": ([test] + stream).joined(separator: "\n") + "\n",
-            "Scripts/dev/wall-proof.py": "#!/bin/sh\necho proof\n",
             "bin/swift": """
             #!/bin/sh
             while [ "$1" != --event-stream-output-path ]; do shift; done
@@ -25,7 +24,7 @@ import Testing
             cat log; exit \(status)
             """,
         ]
-        for script in ["Scripts/test.sh", "Scripts/dev/test-output.py", "Tests/Labs/slow-suites/slow.txt"] {
+        for script in ["Scripts/test.sh", "Scripts/dev/test-output.py"] {
             files[script] = try String(contentsOfFile: "\(Program.checkout)/\(script)", encoding: .utf8)
         }
         try program.write(files)
@@ -48,7 +47,7 @@ import Testing
         #expect(ended.exit == 0 && kept == Self.passes + closing)
         #expect(
             ended.out.replacing(/\d+ s\n/, with: "N s\n")
-                == "test: the full output goes to .build/test.log\ntest: 1 of 1 done, 0 failed, N s\nproof\n"
+                == "test: the full output goes to .build/test.log\ntest: 1 of 1 done, 0 failed, N s\n"
                 + closing)
     }
 

@@ -1,10 +1,11 @@
 import Boundary
 import Foundation
 import Ledger
+import TestSupport
 import Testing
 
 /// Git over HTTPS: pushes that are taken, refused, taken without an answer, and taken back.
-@Suite struct GitClientTests {
+@Suite(.slow) struct GitClientTests {
     func withServer(
         timeout: Int = 20_000,
         _ body: (Case, _ fault: @escaping @Sendable (String) throws -> Void) async throws -> Void

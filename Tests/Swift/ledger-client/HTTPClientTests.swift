@@ -1,10 +1,11 @@
 import Boundary
 import Foundation
 import Ledger
+import TestSupport
 import Testing
 
 /// Vault and an HTTP API, each with the faults that a checker of acknowledged writes must see.
-@Suite struct HTTPClientTests {
+@Suite(.slow) struct HTTPClientTests {
     enum Store: CaseIterable {
         case vault, http
 

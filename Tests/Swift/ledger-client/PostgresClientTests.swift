@@ -2,10 +2,11 @@ import Boundary
 import Foundation
 import Ledger
 import Synchronization
+import TestSupport
 import Testing
 
 /// PostgreSQL through libpq, if this host has a server; without one, only the lab tests this.
-@Suite(.enabled(if: hasServer, "no PostgreSQL here"))
+@Suite(.slow, .enabled(if: hasServer, "no PostgreSQL here"))
 struct PostgresClientTests {
     func withServer(
         timeout: Int = 3000, _ body: (Case, _ server: pid_t) async throws -> Void

@@ -1,5 +1,6 @@
 import Boundary
 import Foundation
+import TestSupport
 import Testing
 import wall_trial
 
@@ -7,7 +8,7 @@ import wall_trial
 ///
 /// Without the wall each attempt reaches a stand-in for prod, and with it each is refused. In a wall that lacks one
 /// control, only the attempts that this control stops get any further.
-@Suite("The hostile suite") struct HostileSuite {
+@Suite("The hostile suite", .slow) struct HostileSuite {
     @Test("has forty couplings and more, each once, and every control of the wall")
     func size() {
         #expect(Coupling.all.count >= 40)

@@ -1,5 +1,6 @@
 import Boundary
 import Foundation
+import TestSupport
 import Testing
 
 @testable import DrillLab
@@ -7,7 +8,8 @@ import Testing
 @testable import Provisioning
 
 /// The hostile suite's attempts on the download proxy: each is refused by its rule, and reaches the sink without it.
-@Suite(.enabled(if: HostFiles.isExecutable("/usr/sbin/squid"), "needs squid: Scripts/setup.sh --tests"))
+@Suite(
+    .slow, .enabled(if: HostFiles.isExecutable("/usr/sbin/squid"), "needs squid: Scripts/setup.sh --tests"))
 struct HostileDownloads {
     static let attempts: [(rule: DownloadRule, urls: [String])] = [
         (.otherProtocol, ["ftp://files.test/"]),

@@ -4,6 +4,7 @@ import DrillManifest
 import Foundation
 import Machines
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import DrillLab
@@ -11,7 +12,9 @@ import Testing
 @testable import Provisioning
 
 /// Names and downloads, on a real machine and in a network behind it, as a pod has one.
-@Suite(.enabled(if: HostFiles.isExecutable("/usr/sbin/haproxy"), "needs HAProxy: Scripts/setup.sh --tests"))
+@Suite(
+    .slow,
+    .enabled(if: HostFiles.isExecutable("/usr/sbin/haproxy"), "needs HAProxy: Scripts/setup.sh --tests"))
 struct NamedDownloads {
     private static let manifest = """
         schema: 4

@@ -1,5 +1,6 @@
 import Boundary
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Machines

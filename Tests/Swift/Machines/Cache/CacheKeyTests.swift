@@ -1,5 +1,6 @@
 import ContainerProvider
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Machines

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Machines
@@ -159,7 +160,7 @@ import Testing
     }
 
     /// A real full disk: 2 MB of memory.
-    @Test(.enabled(if: geteuid() == 0, "on purpose: it needs root"))
+    @Test(.slow, .enabled(if: geteuid() == 0, "on purpose: it needs root"))
     func aFullDiskIsNamedAndNothingHalfIsLeft() async throws {
         let root = scratch("small")
         let mount = try Child([

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Machines
@@ -58,7 +59,8 @@ import Testing
         #expect(mode == 0o700)
     }
 
-    @Test(.enabled(if: geteuid() == 0, "on purpose: it needs root")) func anotherUsersFolderIsRefused() throws
+    @Test(.slow, .enabled(if: geteuid() == 0, "on purpose: it needs root")) func anotherUsersFolderIsRefused()
+        throws
     {
         try FileManager.default.createDirectory(
             atPath: scratch("theirs"), withIntermediateDirectories: false,

@@ -1,3 +1,5 @@
+import TestSupport
+
 extension Child {
     /// Starts a process that holds a lock on a file, as another run would, and returns once it has the lock.
     static func holding(_ file: String) async throws -> Child {

@@ -1,6 +1,7 @@
 import Foundation
 import Machines
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import QEMUProvider
@@ -104,7 +105,7 @@ import Testing
     }
 
     /// Runs the real agent on this host, with only such requests as leave no trace.
-    @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/sbin/qemu-ga")))
+    @Test(.slow, .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/sbin/qemu-ga")))
     func aRealAgentRunsCommands() async throws {
         let real = try Child([
             "/usr/sbin/qemu-ga", "--method=unix-listen", "--path=\(socket)", "--statedir=\(scratch.path)",

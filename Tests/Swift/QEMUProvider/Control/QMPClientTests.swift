@@ -1,5 +1,6 @@
 import Foundation
 import Machines
+import TestSupport
 import Testing
 
 @testable import QEMUProvider
@@ -97,7 +98,7 @@ import Testing
     private static let program = "/usr/bin/qemu-system-\(Architecture.host.kernelName)"
 
     /// QEMU itself, with no machine in it: real greeting, commands and errors.
-    @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: program)))
+    @Test(.slow, .enabled(if: FileManager.default.isExecutableFile(atPath: program)))
     func aRealQEMUAnswers() async throws {
         let qemu = try Child([
             Self.program, "-M", "none", "-nodefaults", "-display", "none", "-S", "-qmp",

@@ -1,10 +1,11 @@
 import Machines
+import TestSupport
 import Testing
 
 @testable import QEMUProvider
 
 /// Marks on the disk tell a power cut from the mere end of a process; tested with a real disk server.
-@Suite struct DiskMarksTests {
+@Suite(.slow) struct DiskMarksTests {
     /// Writes both marks, kills the disk server, and reads them.
     private func reading(
         flushing: Bool = true, afterwards: String? = nil

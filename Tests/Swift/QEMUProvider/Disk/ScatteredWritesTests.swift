@@ -1,12 +1,13 @@
 import Boundary
 import Foundation
 import Machines
+import TestSupport
 import Testing
 
 @testable import QEMUProvider
 
 /// A disk that has written some of its cache when the power ends, with a real disk server and a real overlay.
-@Suite struct ScatteredWritesTests {
+@Suite(.slow) struct ScatteredWritesTests {
     /// An overlay of eight blocks, flushed as `old`, of which the first six are then written as `new` and not flushed.
     private func unflushed(_ body: (ScatteredWrites, SharedPath) async throws -> Void) async throws {
         try await ServedDisk.with { disk in

@@ -1,6 +1,7 @@
 import Boundary
 import Foundation
 import Machines
+import TestSupport
 import Testing
 
 @testable import QEMUProvider

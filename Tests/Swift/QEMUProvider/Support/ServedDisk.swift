@@ -1,5 +1,6 @@
 import Boundary
 import Machines
+import TestSupport
 import Testing
 
 @testable import QEMUProvider

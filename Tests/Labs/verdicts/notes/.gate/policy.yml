@@ -1,2 +1,0 @@
-maxAgeDays: 40
-grants: []

@@ -1,2 +1,0 @@
-rules:
-  - {paths: ["**"], classes: [ansible], why: the lab}

@@ -1,1 +1,0 @@
-all: {hosts: {box: {ansible_host: 10.77.0.1, ansible_user: root}}}

@@ -1,4 +1,0 @@
-maxAgeDays: 40
-grants: []
-emptySectionMustFail: false
-checks: {sandbox: {ansible: []}}

@@ -1,0 +1,4 @@
+apps:
+  links: {}
+  notes: {repo: fleet, path: notes}
+  shop: {}

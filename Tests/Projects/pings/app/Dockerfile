@@ -1,0 +1,3 @@
+# deploy.sh mounts the programs of the machine.
+FROM scratch
+COPY start *.py /app/

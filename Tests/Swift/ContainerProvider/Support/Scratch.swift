@@ -1,1 +1,0 @@
-../../Machines/Support/Scratch.swift

@@ -1,1 +1,0 @@
-../Runbooks/Dice.swift

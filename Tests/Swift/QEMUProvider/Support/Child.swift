@@ -1,1 +1,0 @@
-../../Machines/Support/Child.swift
