@@ -29,6 +29,14 @@ def test_an_empty_index_is_seen_and_so_is_a_table_whose_name_begins_like_it(mach
     }
 
 
+def test_a_loss_that_is_only_in_the_write_ahead_log_is_seen(machine):
+    machine.run(sql(f"PRAGMA journal_mode = WAL; {NOTES}"))
+    damage = (
+        sql(".dbconfig no_ckpt_on_close on\nDELETE FROM notes_tags WHERE id = 1;") + "test -s /srv/app/notes.db-wal"
+    )
+    assert machine.losses(damage, "sqlite", "files") == {"table notes_tags": ["1 rows"]}
+
+
 def test_one_is_found_under_any_name_and_behind_many_folders(machine):
     machine.run("mkdir -p /srv/a/{1..2100}\n" + sql(NOTES, "/srv/z/store") + sql(NOTES, "/srv/z/vault.db"))
     read = machine.read("files")
