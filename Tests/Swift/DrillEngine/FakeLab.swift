@@ -210,7 +210,7 @@ struct FileFault: FaultInjector {
     let vantage = "the folder"
 
     func inject() async throws { try await lab.shell("touch \(kind)") }
-    func confirm() async throws -> String { try await lab.shell("\(delay); ls \(kind)") }
+    func confirm() async throws -> String { try await lab.shell("ls \(kind); \(delay)") }
 
     func isGone() async throws -> Bool? {
         guard let lateEnd, lab.has(kind) else { return canTell ? !lab.has(kind) : nil }
