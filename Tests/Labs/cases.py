@@ -79,7 +79,7 @@ def lists_of(case):
 
 
 def check(name, project, records, renews):
-    """Runs a row, and expects its verdict. Then it compares the record with the recording, or else saves it."""
+    """Runs a row, expects its verdict, and compares its record with the recording, which `renews` saves first."""
     row = ROWS[name]
     case = run(row, project, records)
     assert case["cause"] != "host" and case["result"] == row["result"], case.said
